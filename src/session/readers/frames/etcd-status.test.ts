@@ -22,3 +22,8 @@ test('there is no election without a quorum', () => {
   const status = readEtcdStatus([candidate, { ...voter, up: false }, oldLeader], [], 0)
   expect(status).toMatchObject({ upCount: 1, quorum: 2, lacksQuorum: true, isElecting: false })
 })
+
+test('a leader that has not noticed its successor is ignored', () => {
+  const members = [{ ...oldLeader, up: true }, { ...candidate, role: 'leader' } as const, voter]
+  expect(readEtcdStatus(members, [], 0).leader).toBe('etcd-1')
+})

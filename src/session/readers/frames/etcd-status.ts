@@ -16,7 +16,7 @@ export function readEtcdStatus(
   const upMembers = members.filter(({ up }) => up)
   const quorum = quorumSize(members.length)
   const lacksQuorum = upMembers.length < quorum
-  const leader = upMembers.find(({ role }) => role === 'leader')?.id ?? null
+  const leader = findLatest(members, 'leader')?.id ?? null
   return {
     upCount: upMembers.length,
     quorum,
@@ -27,10 +27,12 @@ export function readEtcdStatus(
   }
 }
 
+/** A frozen or isolated member may keep its role from an earlier term, so the highest term wins. */
+const findLatest = (members: readonly Member[], role: Member['role']): Member | undefined =>
+  members.filter((member) => member.up && member.role === role).sort((a, b) => b.term - a.term)[0]
+
 function countVotes(members: readonly Member[], messages: readonly Message[], now: number): number {
-  const [candidate] = members
-    .filter(({ up, role }) => up && role === 'candidate')
-    .sort((a, b) => b.term - a.term)
+  const candidate = findLatest(members, 'candidate')
   if (candidate === undefined) return 0
   const isVoteInFlight = (voter: string): boolean =>
     messages.some(({ from, to, deliveredAt }) => from === voter && to === candidate.id && deliveredAt > now)
