@@ -1,7 +1,6 @@
 // A plan lists the steps of one walkthrough as of a given time: those found in the trace, and those that are
 // still expected. Each file in `plans/` builds one kind of plan. Everything else, from blocked steps to pacing,
 // is derived from plans in the same way.
-//
 // A round is a group of steps under one title, usually one pass of a control loop: write, store, notify and act.
 // A step's hops are the messages that lead up to it, such as Raft replication before a write is stored.
 
