@@ -6,11 +6,12 @@ import type { Pod } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'
 import { isControlledBy, newControllerRef } from '../api/owner-references.ts'
 import { PODS } from '../api/resources.ts'
-import { getClaimNames, PERSISTENT_VOLUME_CLAIMS } from '../api/volumes/objects.ts'
+import { PERSISTENT_VOLUME_CLAIMS } from '../api/volumes/objects.ts'
 import { api, failedWith, recordEvent } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { podInformer } from './shared/informers.ts'
+import { ownerOf } from './shared/owner.ts'
 
 const hasEphemeralVolume = ({ spec }: Pod): boolean =>
   spec.volumes?.some(({ ephemeral }) => ephemeral !== undefined) === true
@@ -26,11 +27,10 @@ export const ephemeralVolumeController: Controller = {
       // Updates don't matter, because a Pod's volumes are immutable.
       if (type === 'add' && hasEphemeralVolume(object as Pod)) tools.enqueue(objectKey(object))
     } else if (type === 'delete') {
-      // Recreate a claim that a Pod still needs (onPVCDelete).
-      const { namespace, name } = object.metadata
-      for (const pod of tools.list(PODS).filter(hasEphemeralVolume))
-        if (pod.metadata.namespace === namespace && getClaimNames(pod).includes(name))
-          tools.enqueue(objectKey(pod))
+      // Recreate a claim that its Pod still needs (onPVCDelete). A Pod that an unrelated claim has blocked
+      // is retried anyway, because its sync failed.
+      const owner = ownerOf(object)
+      if (owner?.reference.kind === PODS.kind) tools.enqueue(owner.key)
     }
   },
   sync,
