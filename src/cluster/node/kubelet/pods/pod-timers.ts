@@ -43,7 +43,7 @@ export function handlePodTimer(
     case 'pod-sleep-elapsed':
       return wakeSync(state, worker, true, context, runner)
     case 'pod-deadline': {
-      if (worker.workState === 'terminated') return
+      if (worker.workState !== 'sync') return
       const reason = 'DeadlineExceeded'
       const text = 'Pod was active on the node longer than the specified deadline'
       runner.recordEvent(state, { object: worker.pod, type: 'Normal', reason, message: text }, context)
