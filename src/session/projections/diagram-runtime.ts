@@ -50,6 +50,7 @@ function addDockerContainer(diagram: DiagramTables, { uid, pod, seq, at }: Runti
     ip: null,
     owner: null,
     requests: { cpu: 0, memory: 0 },
+    reserved: { cpu: 0, memory: 0 },
     accepted: true,
     sandbox: 'created',
     sandboxIp: null,

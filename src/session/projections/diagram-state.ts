@@ -212,6 +212,8 @@ export interface PodView {
   readonly owner: string | null
   /** The sum of the containers' requests, in millicores and bytes. */
   readonly requests: { readonly cpu: number; readonly memory: number }
+  /** What the Pod currently reserves on its node, including init containers and overhead. */
+  readonly reserved: PodView['requests']
   /** True if the kubelet of the Pod's node has received the Pod. */
   readonly accepted: boolean
   /** The runtime state of the sandbox. It is `networked` once CNI has connected it. */

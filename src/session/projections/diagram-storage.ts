@@ -4,7 +4,7 @@ import { milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
 import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/objects.ts'
 import { getControllerOf } from '../../cluster/api/owner-references.ts'
 import { formatPodStatusCells } from '../../cluster/api/pod-cells.ts'
-import { podRequests } from '../../cluster/api/quota/pod-requests.ts'
+import { podRequests, sumRequests } from '../../cluster/api/quota/pod-requests.ts'
 import { formatTaint } from '../../cluster/api/selectors/tolerations.ts'
 import { getKubeletPodUid } from '../../cluster/api/static-pods.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
@@ -73,9 +73,9 @@ function reducePod(diagram: DiagramTables, event: StorageEvent): DiagramTables {
     const isStillOnNode =
       existing.sandbox !== 'absent' || existing.containers.some((container) => container.state === 'running')
     const next = isStillOnNode
-      ? putPod(diagram, { ...existing, existsInApi: false, seq: event.seq })
+      ? putPod(diagram, { ...existing, existsInApi: false, reserved: NO_REQUESTS, seq: event.seq })
       : removePodFromDiagram(diagram, existing)
-    return adjustNodeRequests(next, existing.node, getReservedAmounts(existing), NO_REQUESTS)
+    return adjustNodeRequests(next, existing.node, existing.reserved, NO_REQUESTS)
   }
   const view = buildPodView(pod, existing, event.seq)
   const withPod = putPod(diagram, view)
@@ -83,7 +83,7 @@ function reducePod(diagram: DiagramTables, event: StorageEvent): DiagramTables {
   if (view.node === null) return next
   const wasScheduled = existing?.node != null
   const withSlot = wasScheduled ? next : assignPodSlot(next, view.node, uid)
-  return adjustNodeRequests(withSlot, view.node, getReservedAmounts(existing), getReservedAmounts(view))
+  return adjustNodeRequests(withSlot, view.node, existing?.reserved ?? NO_REQUESTS, view.reserved)
 }
 
 const setUnscheduled = (diagram: DiagramTables, uid: string, isUnscheduled: boolean): DiagramTables =>
@@ -155,7 +155,9 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     deleting: pod.metadata.deletionTimestamp !== undefined,
     ip: pod.status.podIP ?? null,
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
-    requests: getRequests(pod, existing?.requests ?? NO_REQUESTS),
+    requests: reuseIfEqual(sumRequests(pod.spec.containers), existing?.requests),
+    // As in the scheduler, a Pod reserves its requests from its binding until it has finished.
+    reserved: pod.spec.nodeName === undefined || isTerminalPhase(phase) ? NO_REQUESTS : reuseIfEqual(podRequests(pod), existing?.reserved),
     accepted: existing?.accepted ?? false,
     sandbox: existing?.sandbox ?? 'absent',
     sandboxIp: existing?.sandboxIp ?? null,
@@ -195,15 +197,8 @@ function sharedMounts(
 type Requests = PodView['requests']
 const NO_REQUESTS: Requests = Object.freeze({ cpu: 0, memory: 0 })
 
-/** Returns `previous` unless the Pod has been resized. */
-function getRequests(pod: Pod, previous: Requests): Requests {
-  const { cpu, memory } = podRequests(pod)
-  return cpu === previous.cpu && memory === previous.memory ? previous : { cpu, memory }
-}
-
-/** As in the scheduler, a Pod reserves its requests from its binding until it has finished or is removed. */
-const getReservedAmounts = (pod: PodFields | undefined): Requests =>
-  pod?.node == null || !pod.existsInApi || isTerminalPhase(pod.phase) ? NO_REQUESTS : pod.requests
+const reuseIfEqual = ({ cpu, memory }: Requests, previous = NO_REQUESTS): Requests =>
+  cpu === previous.cpu && memory === previous.memory ? previous : { cpu, memory }
 
 /** Applies a change in one Pod's reservation to its node's totals, which avoids scanning all Pods. */
 function adjustNodeRequests(

@@ -34,6 +34,7 @@ export const podView = (name: string, fields: Partial<PodView> = {}): PodView =>
   ip: '10.244.0.2',
   owner: null,
   requests: { cpu: 100, memory: 0 },
+  reserved: { cpu: 100, memory: 0 },
   accepted: true,
   sandbox: 'networked',
   sandboxIp: '10.244.0.2',

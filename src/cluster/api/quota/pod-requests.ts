@@ -45,7 +45,7 @@ export function podRequests(pod: Pod): ResourceAmounts {
   return add(total, parseResourceAmounts(pod.spec.overhead))
 }
 
-const sumRequests = (containers: readonly Container[]): ResourceAmounts =>
+export const sumRequests = (containers: readonly Container[]): ResourceAmounts =>
   containers.reduce((sum, { resources }) => add(sum, parseResourceAmounts(resources?.requests)), ZERO)
 
 const add = (a: ResourceAmounts, b: ResourceAmounts): ResourceAmounts => ({
