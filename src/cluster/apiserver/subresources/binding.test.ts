@@ -32,3 +32,11 @@ test('a binding assigns a Pod to a node once', () => {
   const numericAnnotationBody = { metadata: { annotations: { x: 1 } }, target: { name: 'n' } }
   expect(harness.call('POST', `${PODS}/web/binding`, { body: numericAnnotationBody }).status).toBe(400)
 })
+
+test('a dry run leaves the Pod unassigned', () => {
+  const harness = new ApiserverHarness()
+  harness.call('POST', PODS, { body: makePod('web') })
+  const request = { body: { target: { name: 'node-1' } }, query: { dryRun: 'All' } }
+  expect(harness.call('POST', `${PODS}/web/binding`, request).status).toBe(201)
+  expect(responseObject<Pod>(harness.call('GET', `${PODS}/web`)).spec.nodeName).toBeUndefined()
+})

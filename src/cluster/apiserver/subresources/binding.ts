@@ -47,7 +47,8 @@ export function* handleBinding(call: ResourceCall): Task<HttpResponse> {
   )
   if (!result.ok) return yield* rejectInPhaseStep(call, 'storage', result.status)
   const { object } = result.value
-  yield* recordPhaseStep(call, 'storage', () => [formatBindingNote(call.route.etcdKey, object as Pod)])
+  if (!call.dryRun)
+    yield* recordPhaseStep(call, 'storage', () => [formatBindingNote(call.route.etcdKey, object as Pod)])
   return createdStatusResponse()
 }
 
@@ -113,7 +114,7 @@ function assignPod(call: ResourceCall, binding: Binding, pod: Pod | null): Attem
   const status = shallowCopyWithout(pod.status, 'nominatedNodeName')
   status.conditions = setCondition(pod.status.conditions, scheduledCondition)
   const object: Pod = shallowMerge(pod, { metadata, spec: shallowMerge(pod.spec, { nodeName }), status })
-  return { next: 'put', object }
+  return { next: call.dryRun ? 'rehearse' : 'put', object }
 }
 
 function checkBindingConflicts(
