@@ -22,24 +22,33 @@ export const persistentVolumeClaimValidation: Partial<KindValidation<PersistentV
 
 const sizeOf = ({ resources }: ClaimSpec): string | undefined => resources?.requests?.storage
 
+const compareSizes = (a = '0', b = '0'): number =>
+  compareQuantities(mustParseQuantity(a), mustParseQuantity(b))
+
+const maskSize = (spec: ClaimSpec): ClaimSpec => ({
+  ...spec,
+  resources: { ...spec.resources, requests: { ...spec.resources?.requests, storage: '' } },
+})
+
 /**
  * `volumeName` and `storageClassName` can be set once. A bound claim can also change its requested size and
  * attributes class.
  */
 function validateClaimUpdate({ spec }: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
-  const mutableFieldMask: ClaimSpec = {
+  const isBound = old.status.phase === 'Bound'
+  const sizeChange = compareSizes(sizeOf(spec), sizeOf(old.spec))
+  const maskMutableFields = (claimSpec: ClaimSpec): ClaimSpec => ({
+    // An unchanged size may be written in another unit.
+    ...(isBound || sizeChange === 0 ? maskSize(claimSpec) : claimSpec),
     ...((old.spec.volumeName ?? '') === '' ? { volumeName: '' } : {}),
     ...(old.spec.storageClassName === undefined ? { storageClassName: '' } : {}),
-    ...(old.status.phase === 'Bound' ? { resources: {}, volumeAttributesClassName: '' } : {}),
-  }
-  const errors = semanticEqual({ ...spec, ...mutableFieldMask }, { ...old.spec, ...mutableFieldMask })
+    ...(isBound ? { volumeAttributesClassName: '' } : {}),
+  })
+  const errors = semanticEqual(maskMutableFields(spec), maskMutableFields(old.spec))
     ? []
     : [forbidden(SPEC, IMMUTABLE_SPEC_MESSAGE)]
-  const isNewSizeAtMost = (limit: string | undefined): boolean =>
-    compareQuantities(mustParseQuantity(sizeOf(spec) ?? '0'), mustParseQuantity(limit ?? '0')) <= 0
   // The requested size may shrink only if it stays above the claim's actual capacity.
-  if (!isNewSizeAtMost(sizeOf(old.spec)) || sizeOf(spec) === sizeOf(old.spec)) return errors
-  if (isNewSizeAtMost(old.status.capacity?.storage)) {
+  if (sizeChange < 0 && compareSizes(sizeOf(spec), old.status.capacity?.storage) <= 0) {
     const storagePath = SPEC.child('resources').child('requests').child('storage')
     errors.push(forbidden(storagePath, 'field can not be less than status.capacity'))
   }
