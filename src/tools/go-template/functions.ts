@@ -20,8 +20,9 @@ export function indexValue([collection, ...keys]: readonly GoValue[]): GoValue {
             : `cannot index slice/array with type ${typeName(key)}`,
         )
       const index = toJsNumber(key) ?? 0
-      if (index < 0 || index >= value.length) throw new TemplateError(`index out of range: ${index}`)
-      value = typeof value === 'string' ? new GoInt(value.charCodeAt(index)) : value[index]
+      const items = typeof value === 'string' ? new TextEncoder().encode(value) : value
+      if (index < 0 || index >= items.length) throw new TemplateError(`index out of range: ${index}`)
+      value = items instanceof Uint8Array ? new GoInt(items[index] ?? 0) : items[index]
     } else if (isGoMap(value)) {
       if (typeof key !== 'string')
         throw new TemplateError(
@@ -58,23 +59,30 @@ function equals(first: GoValue, others: readonly GoValue[], budget: OutputBudget
     if (a !== b) throw new TemplateError('incompatible types for comparison')
     if (a === 'object' && !(first instanceof GoObject))
       throw new TemplateError(`non-comparable type ${formatGoValue(first, budget)}: ${typeName(first)}`)
-    return a === 'integer' ? toJsNumber(first) === toJsNumber(other) : first === other
+    return a === 'integer' ? !isLess(first, other) && !isLess(other, first) : first === other
   })
 }
+
+/** Keeps a bigint, which would lose precision as a number. */
+const toExactNumber = (value: GoValue): number | bigint =>
+  typeof value === 'bigint' ? value : (toJsNumber(value) ?? 0)
 
 function isLess(a: GoValue, b: GoValue): boolean {
   for (const value of [a, b])
     if (!['integer', 'number', 'string'].includes(basicKind(value)))
       throw new TemplateError('invalid type for comparison')
   if (basicKind(a) !== basicKind(b)) throw new TemplateError('incompatible types for comparison')
-  return typeof a === 'string' && typeof b === 'string' ? a < b : (toJsNumber(a) ?? 0) < (toJsNumber(b) ?? 0)
+  return typeof a === 'string' && typeof b === 'string' ? a < b : toExactNumber(a) < toExactNumber(b)
 }
+
+/** The worst case is `urlquery`, which turns one UTF-16 code unit into three bytes of the form `%XX`. */
+const MAX_ESCAPE_EXPANSION = 9
 
 /** Charges the budget up front, because escaping can expand each character into several. */
 const defineEscaper = (escapeText: (text: string) => string): GoFunction =>
   defineVariadic([], 'any', (args, { budget }) => {
     const text = sprint(args, budget)
-    consumeBudget(budget, 8 * text.length)
+    consumeBudget(budget, MAX_ESCAPE_EXPANSION * text.length)
     return escapeText(text)
   })
 
@@ -91,7 +99,9 @@ const unicodeEscape = (char: string): string =>
 
 /** Lone surrogates can't be encoded as UTF-8, so they are replaced with U+FFFD. */
 const urlQuery = (text: string): string =>
-  encodeURIComponent(text.replace(/\p{Cs}/gu, '\ufffd')).replaceAll('%20', '+')
+  encodeURIComponent(text.replace(/\p{Cs}/gu, '\ufffd'))
+    .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+')
 
 const BINARY = ['any', 'any'] as const
 

@@ -21,6 +21,8 @@ test.each([
   ['{{$n := 1}}{{range .items}}{{$n = len .name}}{{end}}{{$n}}', '1'],
   ['{{printf "%-3s|%v" "a" true}}{{if and .items (not .nope)}}!{{end}}', 'a  |true!'],
   ['{{range .nothing}}x{{else}}empty{{end}}', 'empty'],
+  [`{{urlquery "!'()*~"}}`, '%21%27%28%29%2A~'],
+  ['{{index "é" 0}} {{index "é" 1}}', '195 169'],
   ['{{urlquery "a b\ud800"}}', 'a+b%EF%BF%BD'],
 ])('%s', (template, text) => {
   expect(compileGoTemplate(template)(root)).toBe(text)
