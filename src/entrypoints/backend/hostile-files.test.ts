@@ -143,6 +143,7 @@ describe('scenario files', () => {
     ['a?a?a?a*b', 'too many alternatives'],
     ['a{(b+)+}', 'repeats a group'],
     ['(a)\\1', 'refers back'],
+    ['(a)\\\\\\1', 'refers back'],
     ['(?=a)b', 'lookaround'],
     ['(', 'not a regular expression'],
     ['x'.repeat(201), 'longer than 200'],
@@ -158,6 +159,8 @@ describe('scenario files', () => {
     '\\(\\?x',
     'web\\(?s',
     '[(?]x',
+    'a\\\\1\\\\k',
+    '{"name":.*}',
     'a{2}?b',
     'a?a?a*b',
   ])('accepts the pattern %s', (source) => expect(validatePattern(source)).toBeUndefined())
