@@ -13,7 +13,7 @@ import { NODES, SERVICES } from '../api/resources.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
 import { balancerAddress, MAX_BALANCERS } from '../network/addresses.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
-import { cache, explain } from './shared/effects.ts'
+import { cache, explain, memory } from './shared/effects.ts'
 import { nodeInformer, serviceInformer } from './shared/informers.ts'
 
 /** How long the provider takes to provision a load balancer. */
@@ -29,6 +29,7 @@ export const serviceLoadBalancerController: Controller = {
   subscribesTo: [SERVICES],
   onChange({ type, object }, tools) {
     if (type !== 'delete' && needsUpdate(object as Service)) tools.enqueue(objectKey(object))
+    else tools.memory.delete(objectKey(object))
   },
   sync,
 }
@@ -57,11 +58,12 @@ function* sync(key: string): Task<SyncResult> {
   yield* explain({ action: 'request-load-balancer', service: key })
   yield* recordNormalEvent(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
   yield* sleep(PROVISIONING_MICROS)
-  const allocated = yield* listAllocatedAddresses()
+  if (!(yield* stillNeedsAddress(service))) return undefined
+  const allocated = yield* listAllocatedAddresses(service)
   for (let number = 1; number <= MAX_BALANCERS; number++) {
     const address = balancerAddress(number)
     if (allocated.has(address)) continue
-    const result = yield* setAddress(service, address)
+    const result = yield* allocateAddress(service, address)
     if (result === undefined)
       yield* recordNormalEvent(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
     return result
@@ -69,8 +71,24 @@ function* sync(key: string): Task<SyncResult> {
   return { error: 'the provider has no load balancer left' }
 }
 
-function* listAllocatedAddresses(): Task<ReadonlySet<string | undefined>> {
-  return new Set((yield* cache.list(SERVICES)).flatMap((service) => ingressOf(service).map(({ ip }) => ip)))
+/** A Service can be changed or deleted while its sync waits. */
+function* stillNeedsAddress(service: Service): Task<boolean> {
+  const latest = yield* cache.get(SERVICES, objectKey(service))
+  return latest !== undefined && wantsLoadBalancer(latest) && needsUpdate(latest)
+}
+
+/** The next sync may run before the cache shows the IP, so it is reserved until `onChange` sees it. */
+function* allocateAddress(service: Service, ip: string): Task<SyncResult> {
+  yield* memory.set(objectKey(service), ip)
+  return yield* setAddress(service, ip)
+}
+
+/** Returns the IPs that are in use, or reserved for a Service other than `requester`. */
+function* listAllocatedAddresses(requester: Service): Task<ReadonlySet<string | undefined>> {
+  const allocated = new Set((yield* cache.list(SERVICES)).flatMap(ingressOf).map(({ ip }) => ip))
+  for (const [key, ip] of yield* memory.entries<string>(''))
+    if (key !== objectKey(requester)) allocated.add(ip)
+  return allocated
 }
 
 /** The retry interval while no address is available. */
@@ -91,10 +109,11 @@ function* assignFromPools(service: Service): Task<SyncResult> {
   const pools = response.ok
     ? ((response.object as { readonly items?: readonly IPAddressPool[] }).items ?? [])
     : []
-  const allocated = yield* listAllocatedAddresses()
+  if (!(yield* stillNeedsAddress(service))) return undefined
+  const allocated = yield* listAllocatedAddresses(service)
   const ip = pickPoolAddress(service, pools, allocated)
   if (ip === undefined) return { requeueAfterMicros: RETRY_MICROS }
-  const result = yield* setAddress(service, ip)
+  const result = yield* allocateAddress(service, ip)
   if (result === undefined) yield* recordNormalEvent(service, 'IPAllocated', `Assigned IP ["${ip}"]`)
   return result
 }
@@ -105,8 +124,8 @@ interface IPAddressPool extends JsonObject {
 }
 
 /**
- * Returns the IP that the Service requests or, if it requests none, the first free IP. Returns undefined if
- * no eligible pool can provide it.
+ * Returns the IP that the Service requests or, if it requests none, the first free IP among the first
+ * `MAX_BALANCERS` of each range. Returns undefined if no eligible pool can provide it.
  */
 function pickPoolAddress(
   { metadata, spec }: Service,
