@@ -203,6 +203,6 @@ export function findBannedTerms(
   }
   return [
     ...violations,
-    ...[...unused].map(({ name }) => `${name}: nothing uses this kept spelling; remove it.`),
+    ...[...unused].map(({ name }) => `${name}: nothing uses this allowlist entry; remove it.`),
   ]
 }

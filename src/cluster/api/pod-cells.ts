@@ -124,12 +124,7 @@ function formatExit(terminated: { readonly exitCode: number; readonly signal?: n
 
 function addRestarts({ count, lastRestartAt }: Restarts, status: ContainerStatus): Restarts {
   const finishedAt = status.lastState?.terminated?.finishedAt
-  const restartAt = (finishedAt === undefined ? undefined : parseTime(finishedAt)) ?? lastRestartAt
-  return {
-    count: count + status.restartCount,
-    lastRestartAt:
-      lastRestartAt !== undefined && restartAt !== undefined && lastRestartAt > restartAt
-        ? lastRestartAt
-        : restartAt,
-  }
+  const restartAt = finishedAt === undefined ? undefined : parseTime(finishedAt)
+  const isLatest = restartAt !== undefined && (lastRestartAt === undefined || restartAt > lastRestartAt)
+  return { count: count + status.restartCount, lastRestartAt: isLatest ? restartAt : lastRestartAt }
 }

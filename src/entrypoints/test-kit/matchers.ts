@@ -40,6 +40,7 @@ async function pollMatcher(
   if (internals === undefined) throw new Error(`${check.title}: pass the cluster to expect()`)
   const { title, within = DEFAULT_WITHIN } = check
   const assertion = `expect(cluster).${isNot ? 'not.' : ''}${title}`
+  // The title is empty because the test runner already reports the assertion as a step.
   return internals.call('', async () => {
     const seconds = await internals.waitFor(
       async () => (await check.isSatisfied(internals)) !== isNot,
@@ -91,6 +92,7 @@ export const matchers = {
       title: `toHaveReady('${name}', ${count})`,
       within: options.within,
       async isSatisfied({ server }) {
+        // This message remains if the request throws NotFound, which `waitFor` treats as an unmet condition.
         actual = `there is no ${name}`
         const route = `GET /readiness?${buildObjectQuery(name, options)}`
         const { recorded, running } = await server.json<{ recorded: number; running: number }>(route)

@@ -14,9 +14,8 @@ export function replay(
   log = new ReplayLog(session),
 ): ReplayLog {
   const [first] = commands
-  // A new session has already run until the cluster settled, but the link's first command may be earlier. In
-  // that case, restart one microsecond before the command, because other events may have followed the command
-  // within the same microsecond.
+  // A new session has already run until the cluster settled, which may be past the first command. Rewind to
+  // one microsecond before the command: its own microsecond may include deliveries that must follow it.
   if (first !== undefined && isBeforeHead(session, first))
     session.restartAt(Math.max(session.bootedAt, first.at - 1))
   for (const stampedCommand of commands) {
@@ -53,6 +52,7 @@ function isDeliveryDueBefore({ branch: { simulator } }: Session, { at, delivered
 function step({ branch, lesson: { onChange }, script }: Session): void {
   const previousLength = branch.recording.length
   branch.step()
+  // Only the grader also reacts to each request of a request stream (the `withRequests` argument).
   if (onChange !== null && branch.changedSince(previousLength, true)) onChange(branch)
   if (!branch.hasLeftScript && branch.changedSince(previousLength, false)) script.finishChapterIfDue(branch)
 }

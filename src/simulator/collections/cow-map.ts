@@ -42,9 +42,9 @@ export abstract class CowMap<V> {
   }
 
   /**
-   * Visits the entries from `low` to `high` in order. `high` is excluded unless `includeHigh` is set. Stops
-   * early if `visit` returns `{ break: value }`. Returns that value, or otherwise the number of entries
-   * visited.
+   * Visits the entries from `low` to `high` in order. `high` is excluded unless `includeHigh` is set.
+   * @param visit can stop the iteration by returning `{ break: n }`, as in sorted-btree
+   * @returns the number of entries visited, or `n` if `visit` stopped the iteration
    */
   abstract forRange(
     low: string,

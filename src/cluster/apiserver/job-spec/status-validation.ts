@@ -1,7 +1,7 @@
-// Validates Job status updates: terminal conditions can't be removed, and the `failed` and `succeeded`
-// counters can't decrease (except `succeeded` in an elastic Indexed Job). Models ValidateJobStatusUpdate of
-// kubernetes/pkg/apis/batch/validation, without the format check of the indexes that the Job controller
-// writes.
+// Validates Job status updates: conditions must be consistent, terminal ones can't be removed, and the
+// counters of finished Pods can't decrease. Models part of ValidateJobStatusUpdate in
+// kubernetes/pkg/apis/batch/validation. Omitted checks include those of the index lists,
+// `uncountedTerminatedPods`, `ready` against `active`, and the order and immutability of the timestamps.
 import { isConditionTrue } from '../../api/conditions.ts'
 import type { Job } from '../../api/groups/batch.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'

@@ -21,7 +21,8 @@ const GRANT_TIMEOUT_MICROS = 1_000_000
  */
 function canReuseLease({ keys, reusableUntil, nextRequestedAt }: EventLease, now: Micros): boolean {
   if (now < reusableUntil && keys < MAX_KEYS_PER_LEASE) return true
-  const isGrantPending = nextRequestedAt !== 0 && now - nextRequestedAt < GRANT_TIMEOUT_MICROS
+  const isNextLeaseRequested = nextRequestedAt !== 0
+  const isGrantPending = isNextLeaseRequested && now - nextRequestedAt < GRANT_TIMEOUT_MICROS
   return isGrantPending && now < reusableUntil + LEASE_REUSE_MICROS
 }
 

@@ -86,8 +86,9 @@ export function recordFinishedPods(
     const { uid } = pod.metadata
     if (!canRemoveFinalizer(pod, progress, result)) continue
     podsToRemoveFinalizer.push(pod)
+    if (!hasValidIndex(pod, job)) continue
     // A terminating Pod that was recorded as failed stays failed, even if it then exits with 0.
-    if (!hasValidIndex(pod, job) || uncounted.failed.includes(uid)) continue
+    if (uncounted.failed.includes(uid)) continue
     const hasSucceeded = pod.status.phase === 'Succeeded'
     if (hasSucceeded && isIndexed(job)) {
       // Recording an index twice is harmless, so the Pod's UID isn't needed.

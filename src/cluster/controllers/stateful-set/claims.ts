@@ -20,11 +20,11 @@ const templatesOf = ({ spec }: StatefulSet): readonly ClaimTemplate[] => spec.vo
 /** Returns a name such as `data-db-0`. */
 const getClaimName = ({ metadata }: ClaimTemplate, pod: string): string => `${metadata?.name ?? ''}-${pod}`
 
-/** Returns true if the claim's name matches one of the set's volume claim templates. */
+/** Returns true if the claim's name starts with `<template>-<set>-` for one of the set's claim templates. */
 export const isClaimOf = (set: StatefulSet, { metadata }: KubeObject): boolean =>
   metadata.namespace === set.metadata.namespace &&
   templatesOf(set).some((template) =>
-    metadata.name.startsWith(getClaimName(template, `${set.metadata.name}-`)),
+    metadata.name.startsWith(`${getClaimName(template, set.metadata.name)}-`),
   )
 
 /** Creates the missing claims for a Pod. Returns the error, or null. */
@@ -33,7 +33,7 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
   for (const template of templatesOf(set)) {
     const claim = getClaimName(template, pod)
     const existing = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, claim))
-    // The scheduler would reject a Pod that uses this claim, and a new claim needs the same name.
+    // A Pod can't use a terminating claim, and the claim can't be recreated until its name is free.
     if (existing?.metadata.deletionTimestamp !== undefined) return `pvc ${claim} is being deleted`
     if (existing !== undefined) continue
     yield* explain({ action: 'create-claim', claim })

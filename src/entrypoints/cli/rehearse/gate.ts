@@ -1,5 +1,6 @@
 // Decides whether `vitrine rehearse` passes. It compares the outcome of each rehearsal (a simulated
-// disruption) with `--fail-on`, excluding the findings matched by `--ignore`.
+// disruption) with `--fail-on`, excluding the findings matched by `--ignore`. A workload that isn't ready
+// always fails the run, regardless of these flags.
 
 import type { RehearsalReport, RehearsalResult } from '../../../features/rehearsals/shared/report.ts'
 import type { Cause, RehearsalOutcome } from '../../../features/rehearsals/shared/terms.ts'
@@ -41,16 +42,17 @@ export const thresholdOf = ({ failOn }: Gate): RehearsalOutcome => (failOn === '
  */
 export function countsAsFailure(
   gate: Gate,
-  { outcome, blames, isUnavoidable }: Pick<RehearsalResult, 'outcome' | 'blames' | 'isUnavoidable'>,
+  { outcome, blames: findings, isUnavoidable }: Pick<RehearsalResult, 'outcome' | 'blames' | 'isUnavoidable'>,
 ): boolean {
   const meetsThreshold = (candidate: RehearsalOutcome): boolean =>
     severityOf(candidate) >= severityOf(thresholdOf(gate))
-  // Each blame attributes an outcome to one cause in one object.
-  const severeBlames = blames.filter((blame) => meetsThreshold(blame.outcome))
+  // Each finding attributes an outcome to one cause in one object.
+  const severeFindings = findings.filter((finding) => meetsThreshold(finding.outcome))
   return (
     meetsThreshold(outcome) &&
     !isUnavoidable &&
-    (severeBlames.length === 0 || severeBlames.some(({ cause, subject }) => !isIgnored(gate, cause, subject)))
+    (severeFindings.length === 0 ||
+      severeFindings.some(({ cause, subject }) => !isIgnored(gate, cause, subject)))
   )
 }
 

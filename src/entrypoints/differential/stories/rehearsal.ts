@@ -1,6 +1,7 @@
 // Drains a node or rolls out a Deployment as one step of a differential test case. It uses plain API requests
 // and shares no code with `vitrine rehearse`, whose predictions it checks. The verdict covers only what the
-// control plane determines: whether the operation is stuck, and how many Pods remain Pending.
+// control plane determines: whether the operation is stuck, and how many Pods remain Pending. It also
+// counts as stuck if it leaves an EndpointSlice without a ready endpoint.
 import type { Deployment, EndpointSlice, Pod } from '../../../cluster/api/objects.ts'
 import type { Step } from './story.ts'
 import type { StoryClient } from './story-client.ts'
@@ -24,14 +25,16 @@ export async function* rehearse({ drain, rollOut }: Step, client: StoryClient): 
   const cordon = { patch: `nodes/${drain}`, spec: { unschedulable: true } }
   await client.send(rollOut === undefined ? cordon : { patch: rollOut, container: { image: NEW_IMAGE } })
   let pods: readonly Pod[] = []
-  for (let previousState = null, currentState = ''; currentState !== previousState; ) {
+  let previousState: string
+  let currentState = ''
+  do {
     yield
     pods = await client.list<Pod>('pods')
     previousState = currentState
     currentState = pods.map(({ metadata, status }) => `${metadata.uid} ${status.phase}`).join()
     for (const { metadata } of pods.filter(isOnDrainedNode))
       await client.send({ evict: `pods/${metadata.name}` })
-  }
+  } while (currentState !== previousState)
   const slices = await client.list<EndpointSlice>('endpointslices')
   const isStuck =
     pods.some(isOnDrainedNode) ||

@@ -175,25 +175,25 @@ function buildEnvPatch(
   return env.length === 0 ? null : { '$setElementOrder/env': order, env }
 }
 
+function formatVariable(entry: Json): string {
+  const name = getString(entry, 'name')
+  const from = getMap(entry, 'valueFrom')
+  const formatKeyRef = (field: string): string =>
+    `${getString(from, field, 'name')}, key ${getString(from, field, 'key')}`
+  if (from.configMapKeyRef !== undefined) return `# ${name} from configmap ${formatKeyRef('configMapKeyRef')}`
+  if (from.secretKeyRef !== undefined) return `# ${name} from secret ${formatKeyRef('secretKeyRef')}`
+  if (from.fieldRef !== undefined)
+    return `# ${name} from field path ${getString(from, 'fieldRef', 'fieldPath')}`
+  const resource = getString(from, 'resourceFieldRef', 'resource')
+  return resource === ''
+    ? `${name}=${getString(entry, 'value')}`
+    : `# ${name} from resource field ${resource}`
+}
+
 function formatEnvList(info: ResourceInfo, containerPattern: string): string {
   return selectContainers(podSpecOf(info), containerPattern)
     .map((container) => {
-      const lines = getArray(container, 'env').map((entry) => {
-        const from = getMap(entry, 'valueFrom')
-        const name = getString(entry, 'name')
-        for (const [reference, sourceKind] of [
-          ['configMapKeyRef', 'configmap'],
-          ['secretKeyRef', 'secret'],
-        ] as const)
-          if (from[reference] !== undefined)
-            return `# ${name} from ${sourceKind} ${getString(from, reference, 'name')}, key ${getString(from, reference, 'key')}\n`
-        if (from.fieldRef !== undefined)
-          return `# ${name} from field path ${getString(from, 'fieldRef', 'fieldPath')}\n`
-        const resource = getString(from, 'resourceFieldRef', 'resource')
-        return resource === ''
-          ? `${name}=${getString(entry, 'value')}\n`
-          : `# ${name} from resource field ${resource}\n`
-      })
+      const lines = getArray(container, 'env').map((entry) => `${formatVariable(entry)}\n`)
       return `# ${info.type.kind} ${nameOf(info.object)}, container ${getString(container, 'name')}\n${lines.join('')}`
     })
     .join('')

@@ -16,17 +16,17 @@ interface AccessCheck {
 /** A CEL value whose `parts` property holds the check built so far. */
 type AccessCheckValue = OpaqueValue<AccessCheck>
 
-/**
- * Creates a method that returns a copy of the check as the CEL type `type`, with the fields that `change`
- * computes from the method's string arguments.
- */
-const builderMethod =
-  (type: string, change: (check: AccessCheck, ...texts: string[]) => Partial<AccessCheck>) =>
-  ({ parts }: AccessCheckValue, ...args: unknown[]): AccessCheckValue =>
-    new OpaqueValue(`kubernetes.authorization.${type}`, '', {
-      ...parts,
-      ...change(parts, ...args.filter((arg) => typeof arg === 'string')),
-    })
+/** Computes the fields that a builder method sets, from the method's arguments. */
+type FieldUpdater = (check: AccessCheck, ...args: string[]) => Partial<AccessCheck>
+
+/** Creates a chainable method such as `.group('apps')`, which returns an updated copy of the check. */
+function builderMethod(resultType: string, updateFields: FieldUpdater) {
+  return ({ parts: check }: AccessCheckValue, ...args: unknown[]): AccessCheckValue => {
+    const stringArgs = args.filter((arg) => typeof arg === 'string')
+    const updatedCheck = { ...check, ...updateFields(check, ...stringArgs) }
+    return new OpaqueValue(`kubernetes.authorization.${resultType}`, '', updatedCheck)
+  }
+}
 
 const actionFieldSetter = (type: string, field: keyof Action) =>
   builderMethod(type, ({ action }, text = '') => ({ action: { ...action, [field]: text } }))

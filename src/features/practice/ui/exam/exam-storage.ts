@@ -23,10 +23,11 @@ export interface ExamSpec {
   readonly isLong: boolean
 }
 
+/** A graded task. Its field names are part of the localStorage format. */
 export interface TaskResult {
-  /** The credit for the task, from 0 to 1. */
+  /** The score: the fraction of the task's points that the student earned, from 0 to 1. */
   readonly share: number
-  /** The output of the check, which may be empty. */
+  /** The feedback that the task's check printed, which may be empty. */
   readonly says: LocalizedText
 }
 
@@ -38,7 +39,7 @@ export interface Exam {
   readonly phase: 'before' | 'running' | 'judging' | 'over'
   /** The index of the current task. Null while the results are shown, and before the exam starts. */
   readonly open: number | null
-  /** Tasks that have been opened. */
+  /** The indexes of the tasks that have been opened at least once. */
   readonly begun: readonly number[]
   /** In milliseconds since the Unix epoch. */
   readonly start: number
@@ -101,8 +102,9 @@ export function parseExam(text: string | null): Exam | null {
   const startedTasks = Array.isArray(storedTasks) ? storedTasks.filter(isNumber) : []
   return {
     name,
+    phase: phase === 'over' ? 'over' : 'running',
     // If a reload interrupted grading, restore the exam as expired, so that the next tick grades it again.
-    ...(phase === 'over' ? { phase, end } : { phase: 'running', end: phase === 'judging' ? start : end }),
+    end: phase === 'judging' ? start : end,
     open: isNumber(open) && startedTasks.includes(open) ? open : null,
     begun: startedTasks,
     start,
@@ -128,6 +130,11 @@ export interface ExamClaim {
   save(exam: Exam): boolean
 }
 
+/** Deletes the copy of an attempt that a version up to 0.5.0 stored. */
+function removeLegacyCopy({ start }: Exam): void {
+  if (parseExam(readStored(KEY_PREFIX))?.start === start) removeStored(KEY_PREFIX)
+}
+
 /** Saves an attempt, and takes it over from any other tab. */
 export function claimExam(exam: Exam): ExamClaim {
   for (const expired of loadExams()
@@ -140,9 +147,13 @@ export function claimExam(exam: Exam): ExamClaim {
   // The token has a fixed length, so that it can be replaced even if storage is full.
   writeStored(ownerKey(exam), Math.random().toFixed(15))
   const token = readStored(ownerKey(exam))
-  const isHeld = (): boolean => [token, null].includes(readStored(ownerKey(exam)))
+  const isHeld = (): boolean => {
+    const ownerToken = readStored(ownerKey(exam))
+    // There is no token if storage is blocked or was cleared, and then no other tab holds the attempt.
+    return ownerToken === null || ownerToken === token
+  }
   const save = (updated: Exam): boolean => isHeld() && writeStored(attemptKey(exam), updated)
-  if (save(exam) && parseExam(readStored(KEY_PREFIX))?.start === exam.start) removeStored(KEY_PREFIX)
+  if (save(exam)) removeLegacyCopy(exam)
   return { isHeld, save }
 }
 

@@ -1,6 +1,6 @@
 // Fits the etcd log to the available space by choosing the font size, the number of columns and the row
-// density. Lengths are in em unless noted otherwise. All rows have the same height, so that nothing moves
-// when a member fails.
+// density. Font sizes and the size of the diagram are in pixels, and other lengths are in em. All rows have
+// the same height, so that nothing moves when a member fails.
 
 import { clamp } from '../layout/geometry.ts'
 
@@ -32,12 +32,12 @@ const PRESENTATION_FONT_SIZE = 16
 const MAX_FONT_SIZE = 22
 /** Up to this width in pixels, the presentation font size would leave no space for the entries. */
 const NARROW_DIAGRAM_WIDTH = 480
-/** The size at which three members fit in full detail. */
+/** The size in em at which three members fit in full detail. */
 const FULL_SIZE = { width: 68, height: 44 }
 /** The margins and the wires beside the rows. */
 const HORIZONTAL_INSET = 4.5
 /** The title above the rows, and the counts below them. */
-const VERTICAL_INSETS = { wide: 9.6, present: 10.4, stacked: 12 } as const
+const VERTICAL_INSETS = { wide: 9.6, presentation: 10.4, stacked: 12 } as const
 const CELL_WIDTH = 7.6
 const STACKED_CELL_WIDTH = 6.2
 /** Presentation mode doesn't use a smaller font for entries, so its cells are wider by this factor. */
@@ -63,7 +63,7 @@ export function layOutLog({ width, height, memberCount, isPresentationMode }: Lo
   )
   const contentWidth = width / fontPixels - HORIZONTAL_INSET
   const isStacked = contentWidth < HEADER_WIDTHS.tight + MIN_CELLS_BESIDE_HEADER * CELL_WIDTH
-  const unstackedMode = isPresentationMode ? 'present' : 'wide'
+  const unstackedMode = isPresentationMode ? 'presentation' : 'wide'
   const verticalInset = VERTICAL_INSETS[isStacked ? 'stacked' : unstackedMode]
   const heightPerMember = (height / fontPixels - verticalInset) / memberCount
   const chooseDensity = (): LogLayout['density'] => {

@@ -39,8 +39,11 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
       windowProgress: null,
       state: decision === 'new' || decision === 'no-replicas' ? 'new' : 'failing',
     }
-  const { resource, unit, pods, estimatedPods, usage, targetUsage, result, current, desired, rule } = decision
-  const { windowSeconds, waitSeconds } = decision
+  // The formula is ceil(pods × usage / targetUsage) = result.
+  const { resource, unit, pods, estimatedPods, usage, targetUsage, result } = decision
+  // These are replica counts. `desired` differs from `result` if a rule overrides the formula.
+  const { current, desired } = decision
+  const { rule, windowSeconds, waitSeconds } = decision
   const isCpu = resource === 'cpu'
   const formatAmount = (value: number): string => {
     if (unit === 'percent') return `${value}%`
