@@ -24,3 +24,7 @@ test('urlquery charges the budget for its output, in addition to printing its ar
   }
   expect(costOf('urlquery') - costOf('print')).toBe('%E2%82%AC'.length)
 })
+
+test('index charges the budget for encoding a string', () => {
+  expect(() => call('index', ['x'.repeat(2_000), 0n])).toThrow('take too long')
+})

@@ -3,12 +3,12 @@ import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
 import type { OutputBudget } from '../shared/print/output-budget.ts'
 import { consumeBudget } from '../shared/print/output-budget.ts'
 import { formatGoValue, sprint, sprintf } from './fmt.ts'
-import type { GoFunction } from './function.ts'
+import type { GoFunction, TemplateContext } from './function.ts'
 import { defineFunction, defineVariadic } from './function.ts'
 import type { GoValue } from './value.ts'
 import { GoInt, GoObject, isGoList, isGoMap, isTrue, toJsNumber, typeName } from './value.ts'
 
-export function indexValue([collection, ...keys]: readonly GoValue[]): GoValue {
+export function indexValue([collection, ...keys]: readonly GoValue[], { budget }: TemplateContext): GoValue {
   let value = collection
   for (const key of keys) {
     if (value === undefined || value === null) throw new TemplateError('index of untyped nil')
@@ -20,6 +20,8 @@ export function indexValue([collection, ...keys]: readonly GoValue[]): GoValue {
             : `cannot index slice/array with type ${typeName(key)}`,
         )
       const index = toJsNumber(key) ?? 0
+      // Go indexes a string by byte, and encoding it takes linear time.
+      if (typeof value === 'string') consumeBudget(budget, value.length)
       const items = typeof value === 'string' ? new TextEncoder().encode(value) : value
       if (index < 0 || index >= items.length) throw new TemplateError(`index out of range: ${index}`)
       value = items instanceof Uint8Array ? new GoInt(items[index] ?? 0) : items[index]

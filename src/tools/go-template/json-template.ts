@@ -5,15 +5,15 @@ import { decodeBase64 } from '../../linux/encodings/base64.ts'
 import type { Json } from '../../simulator/json.ts'
 import { createOutputBudget } from '../shared/print/output-budget.ts'
 import { TemplateSet } from './execution.ts'
-import type { GoFunction } from './function.ts'
+import type { GoFunction, TemplateContext } from './function.ts'
 import { defineFunction, defineVariadic } from './function.ts'
 import { BUILT_IN_FUNCTIONS, indexValue } from './functions.ts'
 import type { GoValue } from './value.ts'
 import { convertIntegers } from './value.ts'
 
-function exists(args: readonly GoValue[]): boolean {
+function exists(args: readonly GoValue[], context: TemplateContext): boolean {
   try {
-    return (indexValue(args) ?? undefined) !== undefined
+    return (indexValue(args, context) ?? undefined) !== undefined
   } catch (error) {
     if (error instanceof TemplateError) return false
     throw error
