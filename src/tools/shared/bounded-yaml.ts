@@ -136,11 +136,8 @@ function* parseDocuments(text: string, options: Options, lineCounter: LineCounte
   let directiveAndTagCount = 0
   let previousToken = ''
   for (const token of new Lexer().lex(text)) {
-    if (
-      previousToken !== SCALAR_MARKER &&
-      /^[%!]/.test(token) &&
-      ++directiveAndTagCount > YAML_LIMITS.directivesAndTags
-    )
+    const isDirectiveOrTag = previousToken !== SCALAR_MARKER && /^[%!]/.test(token)
+    if (isDirectiveOrTag && ++directiveAndTagCount > YAML_LIMITS.directivesAndTags)
       fail(`it has more than ${YAML_LIMITS.directivesAndTags} directives and tags`, parser.offset)
     previousToken = token
     if (++tokenCount > YAML_LIMITS.tokens)
@@ -260,6 +257,7 @@ function findJsonViolation(
   if (typeof value === 'number' && !Number.isFinite(value))
     return `${value} is not a number that JSON can hold`
   if (typeof value === 'bigint') return `${value} is too large a number`
+  // With the `u` flag, this range matches only unpaired surrogates.
   if (typeof value === 'string' && /[\ud800-\udfff]/u.test(value))
     return 'found invalid Unicode character escape code'
   if (typeof value !== 'object' || value === null) return value === undefined ? 'an undefined value' : null

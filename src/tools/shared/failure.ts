@@ -3,6 +3,9 @@
 import type { FailureStatus } from '../../cluster/client/index.ts'
 import type { Task } from '../../simulator/task.ts'
 
+/** The `code` of a `FailureStatus` if the client received no response. */
+export const NO_RESPONSE_CODE = 0
+
 /** Thrown by a command's task, and caught by `runKubectl`. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure'

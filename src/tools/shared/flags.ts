@@ -86,6 +86,8 @@ type FallbackSpecs = () => readonly FlagSpec[]
 const TRUE_VALUES = ['1', 't', 'T', 'TRUE', 'true', 'True']
 const FALSE_VALUES = ['0', 'f', 'F', 'FALSE', 'false', 'False']
 
+const splitCommaList = (value: string): string[] => (value === '' ? [] : value.split(','))
+
 /**
  * Parses `argv` against `specs` and `GLOBAL_FLAGS`.
  * @throws CommandFailure if a flag is unknown, or its value is missing or invalid
@@ -112,10 +114,10 @@ export function parseFlags(
     if (!allSpecs.includes(spec)) fallbackFlags.push(spec.name)
     normalizedFlags.push(`--${spec.name}=${value}`)
     const existingValues = values[spec.name]
-    const newValues = spec.type !== 'slice' ? [value] : value === '' ? [] : value.split(',')
-    if (existingValues === undefined || (spec.type !== 'list' && spec.type !== 'slice'))
-      values[spec.name] = newValues
-    else existingValues.push(...newValues)
+    const newValues = spec.type === 'slice' ? splitCommaList(value) : [value]
+    const isRepeatable = spec.type === 'list' || spec.type === 'slice'
+    if (isRepeatable && existingValues !== undefined) existingValues.push(...newValues)
+    else values[spec.name] = newValues
   }
   let i = 0
   const takeValue = (flagLabel: string, spec: FlagSpec): string => {
@@ -167,12 +169,13 @@ export function findFirstPositional(
   getFallbackSpecs: FallbackSpecs = () => [],
 ): number {
   const takesValue = (arg: string): boolean => {
-    if (arg.startsWith('--') ? arg.includes('=') : arg.length > 2) return false
+    const isLongFlag = arg.startsWith('--')
+    const hasInlineValue = isLongFlag ? arg.includes('=') : arg.length > '-n'.length
+    if (hasInlineValue) return false
     const spec = specs.find(({ name, short }) => arg === `--${name}` || arg === `-${short}`)
     if (spec !== undefined) return spec.type !== 'bool' && spec.noOptDefault === undefined
-    return (
-      !arg.startsWith('--') || getFallbackSpecs().find(({ name }) => arg === `--${name}`)?.type !== 'bool'
-    )
+    if (!isLongFlag) return true
+    return getFallbackSpecs().find(({ name }) => arg === `--${name}`)?.type !== 'bool'
   }
   for (let i = 0; i < argv.length; i++) {
     const arg = argv[i] ?? ''
@@ -196,6 +199,7 @@ function validateFlagValue({ type }: FlagSpec, value: string): string | null {
 }
 
 function formatDurationError(value: string): string {
+  // Skips the valid components and captures the last one, such as `30` and `x` in `1h30x`.
   const [, number, unit = ''] = /^[+-]?(?:[\d.]+(?:ns|us|µs|ms|s|m|h))*?([\d.]+)([^\d.]*)$/.exec(value) ?? []
   const quoted = JSON.stringify(value)
   if (number === undefined || !/\d/.test(number)) return `time: invalid duration ${quoted}`

@@ -129,13 +129,13 @@ export function* pumpStream(
   input: Connection['input'],
   onChunk: (chunk: StreamChunk) => Task<void>,
 ): Task<number> {
-  for (let isOpen = false; ; isOpen = true) {
+  for (let isFirstChunk = true; ; isFirstChunk = false) {
     const chunk = yield* nextChunk([id])
     if (chunk.error !== undefined) throw streamFailure(chunk)
     yield* onChunk(chunk)
     if (chunk.exitCode !== undefined) return chunk.exitCode
     // Send stdin only after the first chunk arrives, because earlier input would be lost.
-    if (!isOpen && input !== null && input !== 'terminal') {
+    if (isFirstChunk && input !== null && input !== 'terminal') {
       yield* sendInput(id, input)
       yield* sendInput(id, null)
     }
@@ -159,6 +159,7 @@ export function* followAll(
   while (prefixByStream.size > 0) {
     const chunk = yield* nextChunk([...prefixByStream.keys()])
     const { stream, response, exitCode } = chunk
+    // A response that isn't streamed has `error` set even if it succeeded.
     const isComplete = response?.status === 200
     if (chunk.error !== undefined && !isComplete) throw streamFailure(chunk)
     const text = isComplete ? formatBody(response.body) : chunk.stdout

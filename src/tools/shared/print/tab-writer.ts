@@ -26,6 +26,7 @@ export function alignTabs(text: string, { minWidth, padding, rememberedWidths }:
   const lines = escapeControlCharacters(text)
     .split('\n')
     .map((line) => line.split('\t'))
+  // Consecutive lines share their `Column` objects, so a wide cell also widens the cells above it.
   let previousColumns: readonly Column[] = []
   const columns = lines.map((cells) => {
     previousColumns = cells.slice(0, -1).map((cell, i) => {

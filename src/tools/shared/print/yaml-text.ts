@@ -21,18 +21,17 @@ export const toYamlText = (value: Json): string => {
 function emitBlock(value: Json, indent: number): string | undefined {
   if (isJsonArray(value)) {
     if (value.length === 0) return undefined
-    return joinLines(
-      value.map(
-        (item) =>
-          `- ${emitBlock(item, indent + INDENT_WIDTH) ?? emitInline(item, indent + INDENT_WIDTH, indent + INDENT_WIDTH)}`,
-      ),
-      indent,
-    )
+    const items = value.map((item) => `- ${emitNested(item, indent + INDENT_WIDTH)}`)
+    return joinLines(items, indent)
   }
   if (!isJsonObject(value)) return undefined
   const members = getSortedKeys(value).map((key) => emitMapEntry(key, value[key] ?? null, indent))
   return members.length === 0 ? undefined : joinLines(members, indent)
 }
+
+/** Emits a value that starts at column `indent`, after a `- ` or `: ` indicator. */
+const emitNested = (value: Json, indent: number): string =>
+  emitBlock(value, indent) ?? emitInline(value, indent, indent)
 
 /**
  * Joins parts with a newline and indentation. No newline is added after a part that already ends with one.
@@ -50,7 +49,7 @@ const joinLines = (parts: readonly string[], indent: number): string => {
 function emitMapEntry(key: string, value: Json, indent: number): string {
   if (key.length > MAX_SIMPLE_KEY_LENGTH) {
     const childIndent = indent + INDENT_WIDTH
-    return `? ${emitScalar(key, 0, null)}\n${' '.repeat(indent)}: ${emitBlock(value, childIndent) ?? emitInline(value, childIndent, childIndent)}`
+    return `? ${emitScalar(key, 0, null)}\n${' '.repeat(indent)}: ${emitNested(value, childIndent)}`
   }
   const name = `${emitScalar(key, 0, null)}:`
   // A list is not indented below its key.
@@ -74,10 +73,12 @@ function emitScalar(text: string, column: number, indent: number | null): string
     return emitLiteral(text, indent)
   if (isSpecial || text.includes('\n') || resolvesToNonString(text))
     return foldScalar(escapeString(text), column, indent, '"')
-  if (/^ | $|^(?:---|\.\.\.)|^[#,[\]{}&*!|>'"%@`]|^[?-](?: |$)|:(?: |$)| #/.test(text))
-    return foldScalar(text.replaceAll("'", "''"), column, indent, "'")
+  if (NEEDS_QUOTES.test(text)) return foldScalar(text.replaceAll("'", "''"), column, indent, "'")
   return foldScalar(text, column, indent, '')
 }
+
+/** Text that a plain scalar can't hold: outer spaces, a document marker, an indicator or a comment. */
+const NEEDS_QUOTES = /^ | $|^(?:---|\.\.\.)|^[#,[\]{}&*!|>'"%@`]|^[?-](?: |$)|:(?: |$)| #/
 
 /** Characters that must be escaped, mainly control characters and those that take four bytes in UTF-8. */
 const NEEDS_ESCAPE = /[^\n\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/
@@ -125,13 +126,9 @@ function foldScalar(text: string, column: number, indent: number | null, quote: 
     const isInner = i > 0 && i < chars.length - 1
     const isAfterSpace = chars[i - 1] === ' '
     const isBeforeSpace = chars[i + 1] === ' '
-    if (
-      char === ' ' &&
-      isInner &&
-      !isAfterSpace &&
-      currentColumn > BEST_WIDTH &&
-      (quote === '"' || !isBeforeSpace)
-    ) {
+    // A continuation line can start with a space only in double quotes, where the space can be escaped.
+    const canFold = char === ' ' && isInner && !isAfterSpace && (quote === '"' || !isBeforeSpace)
+    if (canFold && currentColumn > BEST_WIDTH) {
       result += `\n${' '.repeat(indent)}${isBeforeSpace ? '\\' : ''}`
       currentColumn = indent + (isBeforeSpace ? 1 : 0)
     } else {
@@ -182,10 +179,10 @@ function compareKeys(a: string, b: string): number {
   if (!isXLetter && (isDigit(x) || isDigit(y))) {
     // A zero in the middle of a number is a digit like any other, not a leading zero.
     const leadingDigit = (x === '0' || y === '0') && isWithinNumber(a, i) ? '1' : ''
-    const [left, right] = [a, b].map((key) => /^\d*/.exec(key.slice(i))?.[0] ?? '')
+    const [left = '', right = ''] = [a, b].map((key) => /^\d*/.exec(key.slice(i))?.[0] ?? '')
     const difference = Number(`${leadingDigit}${left}`) - Number(`${leadingDigit}${right}`)
     if (difference !== 0) return difference
-    if (left?.length !== right?.length) return (left?.length ?? 0) - (right?.length ?? 0)
+    if (left.length !== right.length) return left.length - right.length
   }
   return x < y ? -1 : 1
 }
