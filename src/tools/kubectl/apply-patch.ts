@@ -71,17 +71,23 @@ function diffField(
       retainKeys === true,
     )
     if (Object.keys(nestedPatch).length > 0) setOwnProperty(patch, key, nestedPatch)
-  } else if (merge === undefined || !isJsonArray(modifiedValue) || !isJsonArray(currentValue)) {
-    if (!deepEqual(modifiedValue, currentValue)) setOwnProperty(patch, key, modifiedValue)
-  } else {
+    return
+  }
+  if (merge !== undefined && isJsonArray(modifiedValue) && isJsonArray(currentValue)) {
     const originalList = originalValue !== undefined && isJsonArray(originalValue) ? originalValue : []
     const mergeKey = merge.key
-    if (mergeKey === undefined) diffScalars(patch, key, originalList, modifiedValue, currentValue)
-    else if (allHaveMergeKey(modifiedValue, mergeKey) && allHaveMergeKey(currentValue, mergeKey)) {
+    if (mergeKey === undefined) {
+      diffScalars(patch, key, originalList, modifiedValue, currentValue)
+      return
+    }
+    if (allHaveMergeKey(modifiedValue, mergeKey) && allHaveMergeKey(currentValue, mergeKey)) {
       const listSchema = { type: itemType(type, key), mergeKey, retainKeys: retainKeys === true }
       diffList(patch, key, listSchema, originalList.filter(isJsonObject), modifiedValue, currentValue)
-    } else if (!deepEqual(modifiedValue, currentValue)) setOwnProperty(patch, key, modifiedValue)
+      return
+    }
   }
+  // A value that can't be merged is replaced.
+  if (!deepEqual(modifiedValue, currentValue)) setOwnProperty(patch, key, modifiedValue)
 }
 
 const allHaveMergeKey = (list: readonly Json[], mergeKey: string): list is readonly JsonObject[] =>
@@ -111,9 +117,10 @@ function diffList(
   const pickMergeKey = (item: JsonObject): JsonObject => ({ [mergeKey]: item[mergeKey] ?? null })
   // Upstream's sort reverses elements with equal keys, so they are paired from the end. This is why applying a
   // UDP port beside the same TCP port has no effect (kubernetes/kubernetes#59482).
-  for (const item of [...groupByMergeKey(modified, mergeKey).values()].flatMap((items) =>
+  const itemsInPairingOrder = [...groupByMergeKey(modified, mergeKey).values()].flatMap((items) =>
     items.toReversed(),
-  )) {
+  )
+  for (const item of itemsInPairingOrder) {
     const originalItem = originalByKey.get(keyOf(item, mergeKey))?.pop()
     const live = currentByKey.get(keyOf(item, mergeKey))?.pop()
     const nestedPatch = live === undefined ? item : diff(type, originalItem ?? {}, item, live, retainKeys)

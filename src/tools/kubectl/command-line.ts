@@ -79,6 +79,7 @@ function* dispatch(line: KubectlCommandLine): Task<void> {
   const commandIndex = findFirstPositional(args, GLOBAL_FLAGS, getUpstreamFlags)
   const verb = args[commandIndex]
   const rest = args.filter((_arg, i) => i !== commandIndex)
+  // Reject invalid flags before printing the help.
   if (verb === undefined) parseFlags('kubectl', args, [], getUpstreamFlags)
   const commands = commandsFor(yield* getLazyCode(), args)
   if (verb === undefined || verb === 'help') {
@@ -100,8 +101,11 @@ function unknownCommand(commands: readonly Command[], verb: string): CommandFail
   return new CommandFailure(`error: unknown command "${verb}" for "kubectl"\n${hint}`)
 }
 
+/** The default of Cobra's `SuggestionsMinimumDistance`. */
+const MAX_SUGGESTION_DISTANCE = 2
+
 function isSimilar(name: string, input: string): boolean {
-  return name.startsWith(input) || editDistance(name, input) <= 2
+  return name.startsWith(input) || editDistance(name, input) <= MAX_SUGGESTION_DISTANCE
 }
 
 export function findCommand(commands: readonly Command[], name: string): Command | undefined {
@@ -122,7 +126,7 @@ function findSubcommand(
   return subcommand
 }
 
-/** Throws unless all the flags are ignorable, because the command would do something else than requested. */
+/** Warns about ignorable flags, and throws for any other, because ignoring it would change the result. */
 function* reportUnsimulatedFlags(
   path: string,
   names: readonly string[],
@@ -137,9 +141,9 @@ function* runCommand(
   command: Command,
   argv: readonly string[],
   line: KubectlCommandLine,
-  path = 'kubectl',
+  parentPath = 'kubectl',
 ): Task<void> {
-  const commandPath = `${path} ${command.name}`
+  const commandPath = `${parentPath} ${command.name}`
   const getUpstreamFlags = () => line.lazy.findUpstreamCommand(commandPath)?.flags ?? []
   const commandIndex = findFirstPositional(argv, [...command.flags, ...GLOBAL_FLAGS], getUpstreamFlags)
   const subcommand = findSubcommand(command, commandPath, argv[commandIndex], line.lazy)
@@ -166,7 +170,8 @@ function* runCommand(
   const { files, lazy, directory, stdin, editor } = line
   const kubeconfigFlag = flags.text('kubeconfig')
   const configFiles = kubeconfigFlag === '' ? line.configFiles : [joinPath(directory, kubeconfigFlag)]
-  const clientConfig = path === 'kubectl config' ? null : yield* connect(configFiles, command, flags)
+  // `kubectl config` must work without a reachable server, or it couldn't repair a broken kubeconfig.
+  const clientConfig = parentPath === 'kubectl config' ? null : yield* connect(configFiles, command, flags)
   if (flags.has('record'))
     yield* printError('Flag --record has been deprecated, --record will be removed in the future\n')
   const changeCause = flags.bool('record') ? [commandPath, ...args, ...normalizedFlags].join(' ') : ''

@@ -67,6 +67,7 @@ function convertNestedBackends(value: Json): Json {
 
 function convertIngressSpec(spec: JsonObject): JsonObject {
   const result = convertNestedBackends(spec) as JsonObject
+  // A spec without `rules` looks like a path to `convertNestedBackends`, so it may have gained a `pathType`.
   return result.backend === undefined
     ? result
     : { defaultBackend: result.backend, ...omit(result, 'backend', 'pathType') }

@@ -2,6 +2,7 @@
 // and GetValidationDirective in kubectl/pkg/cmd/util.
 
 import { failure } from '../shared/failure.ts'
+import { parseBool } from '../shared/flags.ts'
 import type { Invocation } from './command.ts'
 
 export type DryRunStrategy = 'none' | 'client' | 'server'
@@ -9,8 +10,8 @@ export type DryRunStrategy = 'none' | 'client' | 'server'
 export function getDryRunStrategy({ flags }: Invocation): DryRunStrategy {
   const value = flags.text('dry-run')
   // As upstream, `unchanged` is the value of a bare `--dry-run`.
-  if (value === 'unchanged' || flags.bool('dry-run')) return 'client'
-  if (value === '' || flags.bool('dry-run', true) === false) return 'none'
+  if (value === 'unchanged' || parseBool(value) === true) return 'client'
+  if (value === '' || parseBool(value) === false) return 'none'
   if (value === 'none' || value === 'client' || value === 'server') return value
   throw failure(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
 }
@@ -45,8 +46,8 @@ export const buildManifestQuery = (
 
 function getValidationDirective({ flags }: Invocation): string {
   const value = flags.text('validate') || 'strict'
-  if (value === 'strict' || flags.bool('validate')) return 'Strict'
-  if (value === 'ignore' || flags.bool('validate', true) === false) return 'Ignore'
+  if (value === 'strict' || parseBool(value) === true) return 'Strict'
+  if (value === 'ignore' || parseBool(value) === false) return 'Ignore'
   if (value === 'warn') return 'Warn'
   throw failure(
     `invalid - validate option "${value}"; must be one of: strict (or true), warn, ignore (or false)`,

@@ -45,7 +45,7 @@ export function withEntry(
   return { apiVersion: 'v1', kind: 'Config', ...config, [section]: list }
 }
 
-const EMPTY_CONFIG: JsonObject = { clusters: [], contexts: [], 'current-context': '', users: [] }
+export const EMPTY_CONFIG: JsonObject = { clusters: [], contexts: [], 'current-context': '', users: [] }
 
 /**
  * Fields that reference a file. Each has a `-data` counterpart, such as `client-key-data`, that embeds the
@@ -180,9 +180,8 @@ function* assertReachable(server: string): Task<void> {
     throw new CommandFailure(`Unable to connect to the server: dial tcp: address ${port}: invalid port\n`)
   const hostPort = `${host}:${port}`
   const localHostname = yield* step(({ hostname }) => hostname)
-  const machine = parseMachineName(
-    /^(?:localhost|127\.0\.0\.1)$/.test(host) ? localHostname : (findMachineNameByAddress(host) ?? host),
-  )
+  const isLoopback = /^(?:localhost|127\.0\.0\.1)$/.test(host)
+  const machine = parseMachineName(isLoopback ? localHostname : (findMachineNameByAddress(host) ?? host))
   const { naming, servesAtMachineAddress } = yield* readClusterProfile()
   // A machine that uses a different naming scheme does not belong to this cluster.
   if (servesAtMachineAddress && machine?.naming === naming) {

@@ -148,7 +148,7 @@ function* select(
 export function* findObjects(
   invocation: Invocation,
   args = invocation.args,
-  allowBareType = false,
+  { allowBareType = false } = {},
 ): Task<readonly ResourceInfo[]> {
   const infos: ResourceInfo[] = []
   for (const selected of yield* select(invocation, args, allowBareType)) infos.push(yield* load(selected))
@@ -181,7 +181,7 @@ export function* forEachObject(
   invocation: Invocation,
   visit: (info: ResourceInfo) => Task<void>,
   args = invocation.args,
-  allowBareType = false,
+  { allowBareType = false } = {},
 ): Task<number> {
   const selected = yield* select(invocation, args, allowBareType)
   yield* visitAll(selected, function* (resource) {
@@ -297,11 +297,13 @@ export function* patchResourceInfo(
 ): Task<ApiResult<unknown>> {
   if (isLocal(invocation)) {
     const isStrategic = contentType === CONTENT_STRATEGIC_MERGE_PATCH
-    const result = isStrategic ? applyStrategicMergePatch(type.kind, object, body) : null
-    if (result !== null && 'error' in result) throw failure(result.error)
-    const patched = asJsonObject(result === null ? applyMergePatch(object, body) : result.value)
-    const isTyped = invocation.command.startsWith('kubectl set ')
-    return { ok: true, object: isTyped ? withZeroValues(type.kind, patched) : patched }
+    const result = isStrategic
+      ? applyStrategicMergePatch(type.kind, object, body)
+      : { value: applyMergePatch(object, body) }
+    if ('error' in result) throw failure(result.error)
+    const patched = asJsonObject(result.value)
+    const decodesIntoStruct = invocation.command.startsWith('kubectl set ')
+    return { ok: true, object: decodesIntoStruct ? withZeroValues(type.kind, patched) : patched }
   }
   const path = pathOf(toObjectTarget({ type, object }))
   return yield* sendWriteRequest(

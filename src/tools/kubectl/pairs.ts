@@ -31,7 +31,7 @@ export function splitPairs(
   return { resources: args.slice(0, firstPairIndex), pairs }
 }
 
-export function parsePairs(args: readonly string[], type: string, supportRemove = true): Pairs {
+export function parsePairs(args: readonly string[], type: string, { supportRemove = true } = {}): Pairs {
   const set = new Map<string, string>()
   const removed: string[] = []
   const invalidArgs: string[] = []

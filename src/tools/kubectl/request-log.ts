@@ -5,6 +5,7 @@ import type { ApiResult, RequestEffect } from '../../cluster/client/index.ts'
 import { formatMicroTime } from '../../linux/encodings/time.ts'
 import type { Task } from '../../simulator/task.ts'
 import { now, printError } from '../shared/effects.ts'
+import { NO_RESPONSE_CODE } from '../shared/failure.ts'
 import type { Invocation } from './command.ts'
 import { currentServer } from './kubeconfig.ts'
 
@@ -26,8 +27,8 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 function formatStatus({ method }: RequestEffect, result: ApiResult<unknown>): string {
   // A successful result doesn't carry its status code.
   if (result.ok) return method === 'POST' ? '201 Created' : '200 OK'
-  const { code = 0 } = result.status
-  return code === 0 ? '' : `${code} ${STATUS_TEXTS[code] ?? ''}`.trim()
+  const { code = NO_RESPONSE_CODE } = result.status
+  return code === NO_RESPONSE_CODE ? '' : `${code} ${STATUS_TEXTS[code] ?? ''}`.trim()
 }
 
 function formatUrl(server: string, { path, query }: RequestEffect): string {
@@ -54,6 +55,7 @@ function* sendAndLog(server: string, request: RequestEffect): Task<ApiResult<unk
   const startMicros = yield* now()
   const result = (yield request) as ApiResult<unknown>
   const endMicros = yield* now()
+  // klog's format is `MMDD hh:mm:ss.uuuuuu`.
   const timestamp = formatMicroTime(endMicros).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3')
   const milliseconds = Math.floor((endMicros - startMicros) / 1_000)
   yield* printError(

@@ -39,6 +39,7 @@ export const qualifiedName = (type: ResourceType): string => withGroup(type.sing
 /** Joins a name with its group: `deployments.apps`, `ReplicaSet.apps`, `pod`. */
 export const withGroup = (name: string, group: string): string => (group === '' ? name : `${name}.${group}`)
 
+/** Matches `NAME`, `NAME.GROUP` or `NAME.VERSION.GROUP`, where NAME is a plural, singular or short name. */
 function matches(type: ResourceType, text: string): boolean {
   const dot = text.indexOf('.')
   const name = dot < 0 ? text : text.slice(0, dot)
@@ -88,7 +89,7 @@ export function* findTypeByKind(apiVersion: string, kind: string): Task<Resource
  */
 export function* discover(unavailable: string[] = []): Task<readonly ResourceType[]> {
   const core = yield* discoverGroupVersion('/api/v1', '', 'v1')
-  const groups = yield* get('/apis')
+  const groups = yield* fetchDiscovery('/apis')
   const types = [...core]
   const list = isJsonObject(groups) && isJsonArray(groups.groups) ? groups.groups : []
   for (const entry of list) {
@@ -114,12 +115,13 @@ export function* discover(unavailable: string[] = []): Task<readonly ResourceTyp
 
 /** All API versions of the server, such as `v1` and `apps/v1`, including older ones. */
 export function* listServedVersions(): Task<readonly string[]> {
-  const list = asJsonObject(yield* get('/apis'))
+  const list = asJsonObject(yield* fetchDiscovery('/apis'))
   const versions = getArray(list, 'groups').flatMap((group) => getArray(group, 'versions'))
   return ['v1', ...versions.map((version) => getString(version, 'groupVersion'))]
 }
 
-function* get(path: string, unavailable?: string[]): Task<unknown> {
+/** Returns an empty document after a 404, or after a 503 if the caller collects `unavailable` versions. */
+function* fetchDiscovery(path: string, unavailable?: string[]): Task<unknown> {
   const result = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
   if (result.ok) return result.object
   if (result.status.code === 503 && unavailable !== undefined) unavailable.push(path.replace('/apis/', ''))
@@ -133,7 +135,7 @@ function* discoverGroupVersion(
   version: string,
   unavailable?: string[],
 ): Task<readonly ResourceType[]> {
-  const body = yield* get(path, unavailable)
+  const body = yield* fetchDiscovery(path, unavailable)
   const entries = isJsonObject(body) && isJsonArray(body.resources) ? body.resources : []
   return entries.flatMap((entry) => {
     if (!isJsonObject(entry) || typeof entry.name !== 'string' || entry.name.includes('/')) return []

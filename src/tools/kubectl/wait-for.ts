@@ -14,6 +14,9 @@ import type { Target } from './objects.ts'
 /** Receives the current object, or null if it does not exist. Returns true to stop waiting. */
 export type Condition = (object: JsonObject | null) => boolean | Task<boolean>
 
+/** The `--timeout` value that waits indefinitely. */
+export const NO_TIMEOUT = '0'
+
 const RETRY_MICROS = 1_000_000
 const MAX_RETRY_MICROS = 30_000_000
 const WEEK_MICROS = 7 * 24 * 3_600_000_000
@@ -64,6 +67,7 @@ export function* waitWithInformer(
 ): Task<boolean> {
   const { type, namespace, name } = target
   const query = { fieldSelector: `metadata.name=${name}` }
+  // This loop only waits for permission. `waitFor` then checks the condition.
   for (let delay = RETRY_MICROS; ; delay = Math.min(2 * delay, MAX_RETRY_MICROS)) {
     const list = yield* api.list(type, namespace, { ...query, resourceVersion: '0' })
     if (list.ok || list.status.reason !== 'Forbidden') break
@@ -112,7 +116,7 @@ export const deletedCondition =
 
 /** Waits until a deleted object is removed, and throws on timeout. */
 export function* waitForDeletion(target: Target, deleteResponse: JsonObject, timeout: string): Task<void> {
-  const deadline = yield* computeDeadline(timeout, '0')
+  const deadline = yield* computeDeadline(timeout, NO_TIMEOUT)
   const uid = getString(deleteResponse, 'metadata', 'uid') || getString(deleteResponse, 'details', 'uid')
   if (!(yield* waitFor(target, deletedCondition(uid), deadline)))
     throw failure(`timed out waiting for the condition on ${target.type.resource}/${target.name}`)

@@ -56,9 +56,11 @@ export function* prune(
 ): Task<void> {
   const visitedUids = new Set(applied.map(uidOf))
   const visitedNamespaces = new Set(applied.map(namespaceOf).filter((namespace) => namespace !== null))
-  for (const namespace of [...visitedNamespaces, null])
-    for (const type of types.filter(({ namespaced }) => namespaced === (namespace !== null)))
-      yield* pruneType(invocation, type, namespace, visitedUids)
+  const namespacedTypes = types.filter(({ namespaced }) => namespaced)
+  const clusterScopedTypes = types.filter(({ namespaced }) => !namespaced)
+  for (const namespace of visitedNamespaces)
+    for (const type of namespacedTypes) yield* pruneType(invocation, type, namespace, visitedUids)
+  for (const type of clusterScopedTypes) yield* pruneType(invocation, type, null, visitedUids)
 }
 
 function* pruneType(

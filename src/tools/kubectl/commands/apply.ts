@@ -8,7 +8,14 @@ import { api } from '../../../cluster/client/index.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { print, printError } from '../../shared/effects.ts'
-import { apiFailure, failure, notSimulated, usageError, visitAll } from '../../shared/failure.ts'
+import {
+  apiFailure,
+  failure,
+  NO_RESPONSE_CODE,
+  notSimulated,
+  usageError,
+  visitAll,
+} from '../../shared/failure.ts'
 import { asJsonObject, getMap, getString } from '../../shared/fields.ts'
 import { FILENAME_FLAGS, flag, MUTATION_FLAGS, SELECTOR_FLAG } from '../../shared/flags.ts'
 import { toCompactJson } from '../../shared/print/serialize.ts'
@@ -67,13 +74,11 @@ export const apply: Command = {
     yield* visitAll(manifests, function* (manifest) {
       applied.push(yield* applyManifest(invocation, manifest, printer !== null))
     })
-    const [first, second] = applied
-    if (printer !== null && first !== undefined)
-      yield* print(
-        printer(
-          second === undefined ? first : { apiVersion: 'v1', kind: 'List', metadata: {}, items: applied },
-        ),
-      )
+    const [first] = applied
+    if (printer !== null && first !== undefined) {
+      const list = { apiVersion: 'v1', kind: 'List', metadata: {}, items: applied }
+      yield* print(printer(applied.length === 1 ? first : list))
+    }
     yield* prune(invocation, pruneTypes, applied)
   },
 }
@@ -109,7 +114,7 @@ function* applyManifest(invocation: Invocation, manifest: Manifest, silent: bool
       if (existing.status.reason !== 'NotFound')
         throw apiFailure(
           existing.status,
-          existing.status.code === 0
+          existing.status.code === NO_RESPONSE_CODE
             ? ''
             : `error when retrieving current configuration of:\n${formatResourceInfo(target)}\nfrom server for: "${source}"`,
         )
@@ -134,10 +139,9 @@ function* applyManifest(invocation: Invocation, manifest: Manifest, silent: bool
     )
     if (patched.ok) return yield* reportResult(asJsonObject(patched.object), 'configured')
     if (patched.status.reason === 'Conflict' && attempt <= PATCH_RETRIES) continue
-    // Status code 0 means that no response was received.
     throw apiFailure(
       patched.status,
-      patched.status.code === 0
+      patched.status.code === NO_RESPONSE_CODE
         ? ''
         : `error when applying patch:\n${toCompactJson(patch)}\nto:\n${formatResourceInfo(target)}\nfor: "${source}": error when patching "${source}"`,
     )

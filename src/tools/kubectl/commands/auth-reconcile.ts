@@ -74,6 +74,7 @@ const toRule = (rule: Json) => ({
   nonResourceURLs: getArray(rule, 'nonResourceURLs').map(String),
 })
 
+/** Converts `verbs` to `Verbs`, and `apiGroups` to `APIGroups`. */
 const toGoName = (field: string): string => field.replace(/^api|^./, (prefix) => prefix.toUpperCase())
 
 const RULES: ReconciledList = {

@@ -111,6 +111,7 @@ function* findTypeOrWarn(name: string): Task<ResourceType | undefined> {
     if (!(error instanceof CommandFailure)) throw error
     const [resource, ...group] = name.split('.')
     const suffix = group.length === 0 ? '' : ` in group '${group.join('.')}'`
+    // Users and groups can be impersonated, although discovery doesn't list them.
     if (!['users', 'groups'].includes(name))
       yield* printError(`Warning: the server doesn't have a resource type '${resource}'${suffix}\n\n`)
     return undefined

@@ -59,5 +59,6 @@ function* modifyCertificateCondition(
     }
     yield* printResult(object, type.toLowerCase())
   }
-  yield* forEachObject(invocation, visit, args.length === 0 ? args : ['certificatesigningrequests', ...args])
+  const resourceArgs = args.length === 0 ? [] : ['certificatesigningrequests', ...args]
+  yield* forEachObject(invocation, visit, resourceArgs)
 }

@@ -16,6 +16,7 @@ import type { Command, Invocation } from '../command.ts'
 import type { Section } from '../kubeconfig.ts'
 import {
   currentContext,
+  EMPTY_CONFIG,
   ENTRY_FIELDS,
   FILE_FIELDS,
   findEntry,
@@ -51,7 +52,8 @@ function* modifyConfig(
     if (matchingPath === '' && hasEntry(config)) matchingPath = path
   }
   const path = matchingPath || firstExistingPath || (configFiles.at(-1) ?? '')
-  yield* writeConfig(path, update((yield* readConfig(path)) ?? (yield* loadMergedConfig([]))))
+  const current = (yield* readConfig(path)) ?? EMPTY_CONFIG
+  yield* writeConfig(path, update(current))
   return path
 }
 

@@ -84,15 +84,17 @@ function fromLiteral(source: string): Entry {
 const baseName = (path: string): string => path.split('/').at(-1) ?? path
 
 function fromFile({ files }: Invocation, source: string): readonly Entry[] {
+  // The source is `PATH` or `KEY=PATH`.
+  const hasExplicitKey = source.includes('=')
   const [key = '', path = key, extra] = source.split('=')
   if (extra !== undefined) throw failure("key names or file paths cannot contain '='")
   if (key === '') throw failure(`key name for file path ${path} missing`)
   if (path === '') throw failure(`file path for key name ${key} missing`)
   const text = readCommandFile(files, path)
-  if (text !== undefined) return [[source.includes('=') ? key : baseName(path), text]]
+  if (text !== undefined) return [[hasExplicitKey ? key : baseName(path), text]]
   const directoryFiles = listDirectoryFiles(files, path)
   if (directoryFiles.length === 0) throw failure(`error reading ${path}: no such file or directory`)
-  if (source.includes('=')) throw failure('cannot give a key name for a directory path')
+  if (hasExplicitKey) throw failure('cannot give a key name for a directory path')
   return directoryFiles.map(([file, text]) => [baseName(file), text])
 }
 

@@ -3,7 +3,7 @@
 
 import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
-import { apiFailure, failure, usageError } from '../../shared/failure.ts'
+import { apiFailure, failure, NO_RESPONSE_CODE, usageError } from '../../shared/failure.ts'
 import { asJsonObject } from '../../shared/fields.ts'
 import { flag, MUTATION_FLAGS, omitFlags } from '../../shared/flags.ts'
 import type { Invocation } from '../command.ts'
@@ -65,8 +65,7 @@ export function* createGeneratedObject(
   if (isClientDryRun(invocation)) return withZeroValues(target.type.kind, object)
   const created = yield* createObject(target, object, buildManifestQuery(invocation, fieldManager))
   if (created.ok) return withTypeMeta(target.type, asJsonObject(created.object))
-  // Status code 0 means that no response was received.
-  throw created.status.code === 0 || errorPrefix === ''
+  throw created.status.code === NO_RESPONSE_CODE || errorPrefix === ''
     ? apiFailure(created.status)
     : failure(`${errorPrefix} ${created.status.message ?? ''}`)
 }

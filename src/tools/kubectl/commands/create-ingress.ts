@@ -63,13 +63,22 @@ export const createIngress: Command = {
   run(invocation) {
     const { flags } = invocation
     const rules = flags.list('rule').map(parseRule)
-    const backend = flags.text('default-backend').split(':')
+    const [defaultService = '', defaultPort = ''] = flags.text('default-backend').split(':')
     if (rules.length === 0 && !flags.has('default-backend'))
       throw failure(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       )
     const hosts = [...new Set(rules.map(({ host }) => host))]
-    const tlsRules = rules.filter(({ secret }) => secret !== null)
+    const hostRules = hosts.map((host) => ({
+      ...(host === '' ? {} : { host }),
+      http: { paths: rules.filter((rule) => rule.host === host).map(({ path }) => path) },
+    }))
+    const tls = rules
+      .filter(({ secret }) => secret !== null)
+      .map(({ host, secret }) => ({
+        ...(host === '' ? {} : { hosts: [host] }),
+        ...(secret === null || secret === '' ? {} : { secretName: secret }),
+      }))
     const annotations = Object.fromEntries(
       flags.list('annotation').map((arg) => {
         const [key = '', ...value] = arg.split('=')
@@ -86,24 +95,10 @@ export const createIngress: Command = {
       spec: {
         ...(flags.has('class') ? { ingressClassName: flags.text('class') } : {}),
         ...(flags.has('default-backend')
-          ? { defaultBackend: buildBackend(backend[0] ?? '', backend[1] ?? '') }
+          ? { defaultBackend: buildBackend(defaultService, defaultPort) }
           : {}),
-        ...(tlsRules.length === 0
-          ? {}
-          : {
-              tls: tlsRules.map(({ host, secret }) => ({
-                ...(host === '' ? {} : { hosts: [host] }),
-                ...(secret === null || secret === '' ? {} : { secretName: secret }),
-              })),
-            }),
-        ...(rules.length === 0
-          ? {}
-          : {
-              rules: hosts.map((host) => ({
-                ...(host === '' ? {} : { host }),
-                http: { paths: rules.filter((rule) => rule.host === host).map(({ path }) => path) },
-              })),
-            }),
+        ...(tls.length === 0 ? {} : { tls }),
+        ...(hostRules.length === 0 ? {} : { rules: hostRules }),
       },
     }
     return createAndPrint(invocation, ingress, { errorPrefix: 'failed to create ingress:' })

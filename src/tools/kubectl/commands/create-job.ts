@@ -20,7 +20,8 @@ export const createJob: Command = {
     const { flags, rest } = invocation
     const name = nameFromCommandArgs(invocation)
     const [image, from] = [flags.text('image'), flags.text('from')]
-    if ((image === '') === (from === '')) throw failure('either --image or --from must be specified')
+    const hasExactlyOneSource = (image === '') !== (from === '')
+    if (!hasExactlyOneSource) throw failure('either --image or --from must be specified')
     if (from !== '' && (rest ?? []).length > 0) throw failure('cannot specify --from and command')
     const job = from === '' ? buildJob(invocation, name) : yield* jobFromCronJob(invocation, name, from)
     yield* createAndPrint(invocation, job, { errorPrefix: 'failed to create job:' })

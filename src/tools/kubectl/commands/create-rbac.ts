@@ -44,17 +44,17 @@ function buildAggregationRule({ flags }: Invocation): JsonObject {
     throw failure(
       'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
     )
-  const { set } = parsePairs(flags.list('aggregation-rule'), 'aggregation-rule', false)
+  const { set } = parsePairs(flags.list('aggregation-rule'), 'aggregation-rule', { supportRemove: false })
   return { aggregationRule: { clusterRoleSelectors: [{ matchLabels: Object.fromEntries(set) }] } }
 }
 
 function* buildRules({ flags }: Invocation): Task<readonly JsonObject[]> {
-  const [verbs, resources, urls] = ['verb', 'resource', 'non-resource-url'].map((name) => [
-    ...new Set(flags.list(name)),
-  ])
-  if (verbs === undefined || verbs.length === 0) throw failure('at least one verb must be specified')
-  if (resources === undefined || urls === undefined || resources.length + urls.length === 0)
-    throw failure('at least one resource must be specified')
+  const listUnique = (flagName: string): string[] => [...new Set(flags.list(flagName))]
+  const verbs = listUnique('verb')
+  const resources = listUnique('resource')
+  const urls = listUnique('non-resource-url')
+  if (verbs.length === 0) throw failure('at least one verb must be specified')
+  if (resources.length + urls.length === 0) throw failure('at least one resource must be specified')
   const resourcesByGroup = new Map<string, string[]>()
   for (const arg of resources) {
     const [type = '', subresource] = arg.split('/')

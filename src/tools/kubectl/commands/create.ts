@@ -95,12 +95,13 @@ function buildDeployment(invocation: Invocation): JsonObject {
   if (images.length > 1 && rest !== null) throw failure('cannot specify multiple --image options and command')
   const labels = { app: name }
   const port = flags.number('port') ?? -1
+  const portFields: JsonObject = port < 0 ? {} : { ports: [{ containerPort: port }] }
   const containers = images.map((image, i) => ({
     image,
     name: containerNameForImage(image),
     resources: {},
     ...(rest === null ? {} : { command: [...rest] }),
-    ...(port < 0 || i > 0 ? {} : { ports: [{ containerPort: port }] }),
+    ...(i === 0 ? portFields : {}),
   }))
   return {
     apiVersion: 'apps/v1',

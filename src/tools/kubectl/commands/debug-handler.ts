@@ -97,7 +97,9 @@ function* debugResource(invocation: Invocation, profile: DebugProfile, info: Res
 /** Added capabilities take effect only for root. */
 function* warnIfNonRoot(pod: JsonObject, container: Json | undefined): Task<void> {
   const { runAsUser, privileged, capabilities } = getMap(container, 'securityContext')
-  if (getNumber(pod, 'spec', 'securityContext', 'runAsUser') === 0 || runAsUser === 0) return
+  // An unset `runAsUser` also reads as 0 here.
+  const podRunAsUser = getNumber(pod, 'spec', 'securityContext', 'runAsUser')
+  if (podRunAsUser === 0 || runAsUser === 0) return
   if (privileged === true || getArray(capabilities, 'add').length > 0) yield* printError(NON_ROOT_WARNING)
 }
 
@@ -174,7 +176,8 @@ function* attachIfRequested(
   // `stdin` is the piped input, if any. `'terminal'` reads from the user's terminal instead.
   const input = flags.bool('stdin') ? (stdin ?? 'terminal') : null
   yield* attachOrPrintLog({ pod, container, input, terminal: usesTty })
-  if (statusField === 'containerStatuses' || !usesTty) return
+  const isEphemeral = statusField === 'ephemeralContainerStatuses'
+  if (!isEphemeral || !usesTty) return
   const namespaceFlag = namespace === 'default' ? '' : ` -n ${namespace}`
   const reattachCommand = `kubectl attach ${target.name} -c ${container}${namespaceFlag} -i -t`
   yield* print(

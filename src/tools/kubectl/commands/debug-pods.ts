@@ -22,9 +22,11 @@ const KEEP_FLAGS = {
 /** Parses `a=x,b=y`. An item without `=` continues the previous value, as in `--env=HOSTS=a,b`. */
 function parseMapFlag(flags: Invocation['flags'], name: string): ReadonlyMap<string, string> {
   const pairs: string[] = []
-  for (const item of flags.list(name))
-    pairs.push(item.includes('=') || pairs.length === 0 ? item : `${pairs.pop()},${item}`)
-  return parsePairs(pairs, name, false).set
+  for (const item of flags.list(name)) {
+    const continuesValue = pairs.length > 0 && !item.includes('=')
+    pairs.push(continuesValue ? `${pairs.pop()},${item}` : item)
+  }
+  return parsePairs(pairs, name, { supportRemove: false }).set
 }
 
 /** Builds the debug container from the flags and from `rest`, the arguments after `--`. */
@@ -81,8 +83,9 @@ const omit = (object: Json | undefined, fields: readonly string[]): JsonObject =
 /** Returns the fields that a profile removes from a Pod copy: from its metadata, spec and containers. */
 function listRemovedFields({ flags }: Invocation, { isLegacy }: DebugProfile): readonly string[] {
   if (isLegacy) return ['labels']
+  const isOnByDefault = (name: string): boolean => name === 'keep-init-containers'
   return Object.entries(KEEP_FLAGS)
-    .filter(([name]) => !flags.bool(name, name === 'keep-init-containers'))
+    .filter(([name]) => !flags.bool(name, isOnByDefault(name)))
     .map(([, field]) => field)
 }
 
@@ -98,7 +101,8 @@ export function buildPodCopy(
   name: string,
 ): JsonObject {
   const { flags } = invocation
-  const removedFields = name === '' ? [] : listRemovedFields(invocation, profile)
+  const hasDebugContainer = name !== ''
+  const removedFields = hasDebugContainer ? listRemovedFields(invocation, profile) : []
   const images = parseMapFlag(flags, 'set-image')
   const containers = getArray(pod, 'spec', 'containers').map((container) => ({
     ...omit(container, removedFields),
@@ -108,7 +112,7 @@ export function buildPodCopy(
     ([field]) => field === 'labels' || field === 'annotations',
   )
   const spec = {
-    ...(name === '' || profile.isLegacy ? {} : { shareProcessNamespace: true }),
+    ...(hasDebugContainer && !profile.isLegacy ? { shareProcessNamespace: true } : {}),
     ...omit(pod.spec, [
       ...removedFields,
       'ephemeralContainers',
@@ -121,7 +125,7 @@ export function buildPodCopy(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { ...Object.fromEntries(metadata), name: flags.text('copy-to'), namespace: namespaceOf(pod) },
-    spec: name === '' ? spec : withDebugContainer(spec, buildDebugContainer(invocation, name), profile),
+    spec: hasDebugContainer ? withDebugContainer(spec, buildDebugContainer(invocation, name), profile) : spec,
   }
 }
 
@@ -159,7 +163,7 @@ export function buildNodeDebugPod(
       labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' },
     },
     spec: {
-      containers: [applyProfile(profile, container, true)],
+      containers: [applyProfile(profile, container, { isNode: true })],
       ...(usesHostNamespaces ? { hostIPC: true, hostNetwork: true, hostPID: true } : {}),
       nodeName: nameOf(node),
       restartPolicy: 'Never',

@@ -89,7 +89,11 @@ function readCustomProfile({ flags, files }: Invocation): JsonObject {
 }
 
 /** Applies the built-in profile to the debug container, and then the custom one. */
-export function applyProfile(profile: DebugProfile, container: JsonObject, isNode = false): JsonObject {
+export function applyProfile(
+  profile: DebugProfile,
+  container: JsonObject,
+  { isNode = false } = {},
+): JsonObject {
   const { securityContext: current, ...otherFields } = container
   const securityContext = profile.securityContext(getMap(current), isNode)
   const base = Object.keys(securityContext).length === 0 ? otherFields : { ...otherFields, securityContext }

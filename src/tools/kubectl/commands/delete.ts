@@ -9,7 +9,7 @@ import type { Task } from '../../../simulator/task.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { aggregateFailures, apiFailure, CommandFailure, failure } from '../../shared/failure.ts'
 import { asJsonObject } from '../../shared/fields.ts'
-import { FILENAME_FLAGS, flag, SELECTOR_FLAG } from '../../shared/flags.ts'
+import { DRY_RUN_FLAG, FILENAME_FLAGS, flag, SELECTOR_FLAG } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
 import type { DryRunStrategy } from '../dry-run.ts'
 import { dryRunSuffix, getDryRunStrategy } from '../dry-run.ts'
@@ -42,7 +42,7 @@ export const deleteCommand: Command = {
     flag('wait', 'bool'),
     flag('timeout', 'duration'),
     flag('ignore-not-found', 'bool'),
-    flag('dry-run', 'text', '', 'unchanged'),
+    DRY_RUN_FLAG,
     flag('output', 'text', 'o'),
   ],
   run: runDelete,
@@ -57,10 +57,13 @@ const PROPAGATION_POLICIES: Readonly<Record<string, 'Background' | 'Foreground' 
   false: 'Orphan',
 }
 
+/** The default of `--grace-period`. Any negative value leaves the grace period to the server. */
+const UNSET_GRACE_PERIOD = -1
+
 function buildDeleteOptions({ flags }: Invocation): DeleteOptions {
-  const requestedGrace = flags.number('grace-period') ?? -1
+  const requestedGrace = flags.number('grace-period') ?? UNSET_GRACE_PERIOD
   const force = flags.bool('force')
-  if (flags.bool('now') && requestedGrace !== -1)
+  if (flags.bool('now') && requestedGrace !== UNSET_GRACE_PERIOD)
     throw failure('--now and --grace-period cannot be specified together')
   let grace = requestedGrace
   // A grace period of 0 could lose data, so kubectl sends 1 unless --force is set.
@@ -91,11 +94,11 @@ function* runDelete(invocation: Invocation): Task<void> {
   const failures: CommandFailure[] = []
   const deleted: { readonly target: Target; readonly response: JsonObject }[] = []
   // The warning about cluster-scoped resources is printed at most once, and only with `--namespace`.
-  let skipScopeWarning = !flags.has('namespace')
+  let shouldWarnAboutScope = flags.has('namespace')
   for (const target of targets) {
-    if (!skipScopeWarning && target.namespace === null) {
+    if (shouldWarnAboutScope && target.namespace === null) {
       yield* printError(CLUSTER_SCOPE_WARNING)
-      skipScopeWarning = true
+      shouldWarnAboutScope = false
     }
     if (dryRun === 'client') {
       yield* print(formatDeleteResult(invocation, target, forced))

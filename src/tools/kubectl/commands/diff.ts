@@ -59,10 +59,11 @@ export const diff: Command = {
 function toComparableYaml(object: JsonObject, other: JsonObject | null, side: 'before' | 'after'): string {
   const { managedFields: _managed, ...metadata } = getMap(object, 'metadata')
   if (object.kind !== 'Secret' || object.data === undefined) return toYamlText({ ...object, metadata })
-  const maskedData = Object.entries(getMap(object, 'data')).map(([key, value]) => [
-    key,
-    (getField(other, 'data', key) ?? value) === value ? '***' : `*** (${side})`,
-  ])
+  const maskedData = Object.entries(getMap(object, 'data')).map(([key, value]) => {
+    const otherValue = getField(other, 'data', key) ?? null
+    const isChanged = otherValue !== null && otherValue !== value
+    return [key, isChanged ? `*** (${side})` : '***']
+  })
   return toYamlText({ ...object, metadata, data: Object.fromEntries(maskedData) })
 }
 
@@ -106,6 +107,7 @@ function* diffManifest(invocation: Invocation, manifest: Manifest): Task<string>
   const merged = withTypeMeta(type, asJsonObject(preview.object))
   const file = [apiVersionOf(type).replace('/', '.'), type.kind, namespace ?? '', name].join('.')
   const [livePath, mergedPath] = [`/tmp/LIVE/${file}`, `/tmp/MERGED/${file}`]
+  // GNU diff prints times as `2026-01-01 00:00:00.000000000 +0000`.
   const time = formatMicroTime(yield* now())
     .replace('T', ' ')
     .replace('Z', '000 +0000')

@@ -75,8 +75,11 @@ export const apiResources: Command = {
           includesAll(type.verbs, flags.list('verbs')) &&
           includesAll(type.categories, flags.list('categories')),
       )
-    const sortKey = ({ group, kind, resource }: ResourceType): string =>
-      `${sortBy === 'name' ? '' : sortBy === 'kind' ? kind : group}\0${resource}`
+    // The separator sorts before every other character, so `resource` only breaks ties.
+    const sortKey = ({ group, kind, resource }: ResourceType): string => {
+      if (sortBy === 'name') return resource
+      return `${sortBy === 'kind' ? kind : group}\0${resource}`
+    }
     const sorted = [...types].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
     const wide = output === 'wide'
     const headers = [
@@ -162,6 +165,7 @@ const SYSTEM_SERVICES_PATH = '/api/v1/namespaces/kube-system/services'
 
 function formatServiceLine(server: string, { metadata, spec }: Service): string {
   const [port] = spec.ports ?? []
+  // A proxy URL identifies the Service as `name`, `name:port` or `https:name:[port]`.
   const scheme = port?.name === 'https' || port?.port === 443 ? 'https:' : ''
   const portSuffix = port?.name === undefined && scheme === '' ? '' : `:${port?.name ?? ''}`
   const name = `${scheme}${metadata.name}${portSuffix}`

@@ -23,9 +23,9 @@ import {
   nameOf,
   namespaceOf,
 } from '../../shared/fields.ts'
-import { flag, SELECTOR_FLAG } from '../../shared/flags.ts'
+import { DRY_RUN_FLAG, flag, SELECTOR_FLAG } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
-import { dryRunSuffix } from '../dry-run.ts'
+import { dryRunSuffix, getDryRunStrategy } from '../dry-run.ts'
 import type { ResourceInfo } from '../objects.ts'
 import { findObjects, pathOf, sendWriteRequest, toObjectTarget } from '../objects.ts'
 import { findType } from '../resource-types.ts'
@@ -35,7 +35,7 @@ const createCordonCommand = (name: string, summary: string, unschedulable: boole
   name,
   summary,
   usage: `kubectl ${name} NODE [options]`,
-  flags: [SELECTOR_FLAG, flag('dry-run', 'text', '', 'unchanged')],
+  flags: [SELECTOR_FLAG, DRY_RUN_FLAG],
   *run(invocation) {
     for (const node of yield* resolveNodes(invocation))
       yield* setUnschedulable(invocation, node, unschedulable)
@@ -57,7 +57,7 @@ export const drain: Command = {
     flag('timeout', 'duration'),
     flag('disable-eviction', 'bool'),
     flag('pod-selector'),
-    flag('dry-run', 'text', '', 'unchanged'),
+    DRY_RUN_FLAG,
     SELECTOR_FLAG,
   ],
   run: runDrain,
@@ -85,13 +85,14 @@ function* setUnschedulable(
   const suffix = dryRunSuffix(invocation)
   const name = nameOf(object)
   const verb = unschedulable ? 'cordoned' : 'uncordoned'
-  if ((getField(object, 'spec', 'unschedulable') === true) === unschedulable) {
+  const wasUnschedulable = getField(object, 'spec', 'unschedulable') === true
+  if (wasUnschedulable === unschedulable) {
     yield* print(`node/${name} already ${verb}${suffix}\n`)
     return
   }
   const path = pathOf(toObjectTarget({ type, object }))
   const body = { spec: { unschedulable: unschedulable ? true : null } }
-  const query = suffix === '' ? {} : { dryRun: 'All' }
+  const query = getDryRunStrategy(invocation) === 'none' ? {} : { dryRun: 'All' }
   const result = yield* sendWriteRequest('PATCH', path, body, query, CONTENT_STRATEGIC_MERGE_PATCH)
   if (result.ok) return yield* print(`node/${name} ${verb}${suffix}\n`)
   // As upstream, the command continues, and its exit code doesn't reflect this error.
@@ -99,6 +100,10 @@ function* setUnschedulable(
     `error: unable to ${unschedulable ? 'cordon' : 'uncordon'} node "${name}": ${result.status.message ?? ''}\n`,
   )
 }
+
+/** Formats errors like apimachinery's `Aggregate`, which brackets them if there are several. */
+const formatAggregate = (errors: readonly string[]): string =>
+  errors.length === 1 ? errors.join('') : `[${errors.join(', ')}]`
 
 function* runDrain(invocation: Invocation): Task<void> {
   const nodes = yield* resolveNodes(invocation)
@@ -112,8 +117,7 @@ function* runDrain(invocation: Invocation): Task<void> {
       yield* print(`node/${name} drained${dryRunSuffix(invocation)}\n`)
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error
-      const lines = error.aggregateMessage.trimEnd().split('\n')
-      const reason = lines.length === 1 ? lines[0] : `[${lines.join(', ')}]`
+      const reason = formatAggregate(error.aggregateMessage.trimEnd().split('\n'))
       yield* printError(
         `error: unable to drain node "${name}" due to error: ${reason}, continuing command...\n`,
       )
@@ -166,7 +170,9 @@ function getPodsForDeletion(pods: readonly JsonObject[], { flags }: Invocation):
   const warnings: string[] = []
   const report = (category: PodCategory, allowed: boolean, warning: string, error: string): void => {
     const names = podsByCategory[category].join(', ')
-    if (names !== '') (allowed ? warnings : errors).push(`${allowed ? warning : error}: ${names}`)
+    if (names === '') return
+    if (allowed) warnings.push(`${warning}: ${names}`)
+    else errors.push(`${error}: ${names}`)
   }
   report(
     'daemon',
@@ -174,6 +180,7 @@ function getPodsForDeletion(pods: readonly JsonObject[], { flags }: Invocation):
     'ignoring DaemonSet-managed Pods',
     'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
   )
+  // With `--delete-emptydir-data`, no Pod is categorized as `local`, so this category has no warning.
   report('local', false, '', 'cannot delete Pods with local storage (use --delete-emptydir-data to override)')
   // The duplicated "cannot delete" matches real kubectl.
   report(
@@ -211,7 +218,7 @@ function* drainNode(invocation: Invocation, node: string): Task<void> {
   const { podsToEvict, warnings, errors } = getPodsForDeletion(pods, invocation)
   if (errors.length > 0) throw new CommandFailure(errors.map((error) => `${error}\n`).join(''))
   if (warnings.length > 0) yield* printError(`Warning: ${warnings.join('; ')}\n`)
-  if (dryRunSuffix(invocation) !== '') {
+  if (getDryRunStrategy(invocation) !== 'none') {
     for (const pod of podsToEvict)
       yield* print(`evicting pod ${namespacedPodName(pod)}${dryRunSuffix(invocation)}\n`)
     return
@@ -219,8 +226,8 @@ function* drainNode(invocation: Invocation, node: string): Task<void> {
   const pendingPods = yield* deleteOrEvictPods(invocation, podsToEvict)
   if (pendingPods.length === 0) return
   const reasons = pendingPods.map((pod) => pod.reason)
-  yield* printError(
-    `There are pending pods in node "${node}" when an error occurred: ${reasons.length === 1 ? reasons[0] : `[${reasons.join(', ')}]`}\n${pendingPods.map(({ name }) => `pod/${name}\n`).join('')}`,
-  )
+  const podLines = pendingPods.map(({ name }) => `pod/${name}\n`).join('')
+  const cause = formatAggregate(reasons)
+  yield* printError(`There are pending pods in node "${node}" when an error occurred: ${cause}\n${podLines}`)
   throw new CommandFailure(reasons.map((line) => `${line}\n`).join(''))
 }

@@ -42,23 +42,18 @@ export const edit: Command = {
   ],
   *run(invocation) {
     const printResult = createResultPrinter(invocation)
-    yield* forEachObject(
-      invocation,
-      (info) => editObject(invocation, info, printResult),
-      invocation.args,
-      true,
-    )
+    yield* forEachObject(invocation, (info) => editObject(invocation, info, printResult), invocation.args, {
+      allowBareType: true,
+    })
   },
 }
 
-const formatErrorComment = (reason: string): string =>
-  reason === ''
-    ? ''
-    : `${reason
-        .trimEnd()
-        .split('\n')
-        .map((line) => `# ${line}\n`)
-        .join('')}#\n`
+function formatErrorComment(reason: string): string {
+  if (reason === '') return ''
+  const lines = reason.trimEnd().split('\n')
+  const comment = lines.map((line) => `# ${line}\n`).join('')
+  return `${comment}#\n`
+}
 
 /** Hides managed fields, because users don't edit them. */
 function withoutManagedFields(object: JsonObject): JsonObject {
@@ -88,9 +83,11 @@ function* editObject(invocation: Invocation, info: ResourceInfo, printResult: Re
     text = edited
     const parsed = parseManifests(edited)
     const [after] = 'objects' in parsed ? parsed.objects : []
-    if ('error' in parsed || after === undefined)
-      errorMessage = `The edited file had a syntax error: ${'error' in parsed ? `line ${parsed.error.line}: ${parsed.error.message}` : 'no object found'}`
-    else {
+    if (after === undefined) {
+      const reason =
+        'error' in parsed ? `line ${parsed.error.line}: ${parsed.error.message}` : 'no object found'
+      errorMessage = `The edited file had a syntax error: ${reason}`
+    } else {
       errorMessage = yield* submitEdit(invocation, info, before, after, printResult)
       if (errorMessage === '') return
     }

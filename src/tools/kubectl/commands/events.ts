@@ -58,20 +58,12 @@ function* runEvents(invocation: Invocation): Task<void> {
     return
   }
   const nowMicros = yield* now()
-  yield* print(
-    printer === null
-      ? alignTabs(
-          formatHeader(invocation) +
-            matchingEvents.map((event) => formatRow(event, nowMicros, allNamespaces)).join(''),
-          TABLE_TABS,
-        )
-      : printer({
-          apiVersion: 'v1',
-          kind: 'EventList',
-          metadata: {},
-          items: matchingEvents.map((event) => withZeroValues('Event', event)),
-        }),
-  )
+  if (printer === null) {
+    const rows = matchingEvents.map((event) => formatRow(event, nowMicros, allNamespaces))
+    return yield* print(alignTabs(formatHeader(invocation) + rows.join(''), TABLE_TABS))
+  }
+  const items = matchingEvents.map((event) => withZeroValues('Event', event))
+  yield* print(printer({ apiVersion: 'v1', kind: 'EventList', metadata: {}, items }))
 }
 
 /** The field selector for `--for pod/web`, which lists the Events of a single object. */

@@ -12,7 +12,7 @@ import type { Invocation } from '../command.ts'
 import type { Target } from '../objects.ts'
 import { sendWriteRequest } from '../objects.ts'
 import { findType } from '../resource-types.ts'
-import { computeDeadline, deletedCondition, waitFor } from '../wait-for.ts'
+import { computeDeadline, deletedCondition, NO_TIMEOUT, waitFor } from '../wait-for.ts'
 
 const RETRY_MICROS = 5_000_000
 
@@ -39,7 +39,7 @@ export function* deleteOrEvictPods(
 ): Task<readonly PendingPod[]> {
   const { flags } = invocation
   const type = yield* findType('pods')
-  const deadline = yield* computeDeadline(flags.text('timeout'), '0')
+  const deadline = yield* computeDeadline(flags.text('timeout'), NO_TIMEOUT)
   const operation = flags.bool('disable-eviction') ? 'deleted' : 'evicted'
   let podsToEvict: readonly PodRef[] = pods.map((pod) => ({
     target: { type, namespace: namespaceOf(pod), name: nameOf(pod) },

@@ -80,13 +80,11 @@ function formatFields(struct: string, ancestors: readonly string[] | null): stri
   return [...(getStructFields(struct) ?? [])]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, field]) => {
-      const nestedStruct = structNameOf(field)
-      const shouldExpand =
-        ancestors !== null && nestedStruct !== undefined && !ancestors.includes(nestedStruct)
       const line = `${indent}${name}\t<${formatOpenApiType(field)}>\n`
-      if (ancestors !== null)
-        return shouldExpand ? line + formatFields(nestedStruct, [...ancestors, nestedStruct]) : line
-      return line + formatFieldDescription(findFieldDescription(struct, name))
+      if (ancestors === null) return line + formatFieldDescription(findFieldDescription(struct, name))
+      const nestedStruct = structNameOf(field)
+      if (nestedStruct === undefined || ancestors.includes(nestedStruct)) return line
+      return line + formatFields(nestedStruct, [...ancestors, nestedStruct])
     })
     .join('')
 }

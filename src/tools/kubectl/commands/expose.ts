@@ -14,6 +14,9 @@ import { withGroup } from '../resource-types.ts'
 import { readPodSelector } from '../workloads/pod-selector.ts'
 import { createAndPrint, GENERATOR_FLAGS } from './create-generated.ts'
 
+/** A Service's name must be a DNS label. */
+const MAX_SERVICE_NAME_LENGTH = 63
+
 export const expose: Command = {
   name: 'expose',
   summary:
@@ -65,7 +68,7 @@ function buildService({ type, object }: ResourceInfo, { flags }: Invocation): Js
     flags.text('labels') === '' ? getMap(object, 'metadata', 'labels') : parseLabels(flags.text('labels'))
   const optionalField = (field: string, flagName: string): JsonObject =>
     flags.text(flagName) === '' ? {} : { [field]: flags.text(flagName) }
-  const name = flags.text('name') || nameOf(object).slice(0, 63)
+  const name = flags.text('name') || nameOf(object).slice(0, MAX_SERVICE_NAME_LENGTH)
   return {
     apiVersion: 'v1',
     kind: 'Service',

@@ -14,6 +14,8 @@ import type { TablePrintOptions } from '../print/table.ts'
 import type { ResourceType } from '../resource-types.ts'
 
 export const TABLE_ACCEPT = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
+const DEFAULT_CHUNK_SIZE = 500
+
 /** A single request: a list, or one object by name. */
 export interface Query {
   readonly type: ResourceType
@@ -33,7 +35,7 @@ export function* fetchAllPages(invocation: Invocation, query: Query, accept: str
   const sortParameters: Record<string, string> = invocation.flags.has('sort-by')
     ? { includeObject: 'Object' }
     : {}
-  const limit = invocation.flags.number('chunk-size') ?? 500
+  const limit = invocation.flags.number('chunk-size') ?? DEFAULT_CHUNK_SIZE
   const parameters: Readonly<Record<string, string>> =
     name === null
       ? { ...selectorsOf(invocation), ...(limit > 0 ? { limit: String(limit) } : {}), ...sortParameters }

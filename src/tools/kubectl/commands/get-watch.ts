@@ -71,7 +71,9 @@ function createStreamingTablePrinter(
     const table = asTable(query.type, body, nowMicros, columns)
     columns = table.columns
     if (table.rows.length === 0) return ''
-    const showHeaders = tableOptions.showHeaders && widths.length === 0
+    // `printTable` fills in `widths`.
+    const isFirstOutput = widths.length === 0
+    const showHeaders = tableOptions.showHeaders && isFirstOutput
     return printTable(table, { ...tableOptions, showHeaders, ...(withEvents ? { eventType } : {}) }, widths)
   }
 }

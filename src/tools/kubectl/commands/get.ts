@@ -79,12 +79,9 @@ const missingResourceError = ({ command }: Invocation): CommandFailure =>
 /** Returns the printer for the `-o` format, or null if the output is a server-side table. */
 function createObjectPrinter(invocation: Invocation): Printer | null {
   const printer = createPrinter(invocation, TABLE_FORMATS)
-  return (
-    printer ??
-    (invocation.flags.text('output').startsWith('custom-columns')
-      ? createCustomColumnsPrinter(invocation)
-      : null)
-  )
+  if (printer !== null) return printer
+  const hasCustomColumns = invocation.flags.text('output').startsWith('custom-columns')
+  return hasCustomColumns ? createCustomColumnsPrinter(invocation) : null
 }
 
 /** Prints the server's response unchanged, as in `kubectl get --raw /healthz`. */

@@ -119,7 +119,9 @@ function* updateMetadata(
 function impliesSingleItem({ flags }: Invocation, resources: readonly string[]): boolean {
   if (flags.has('filename')) return flags.list('filename').length === 1
   if (['all', 'selector', 'field-selector'].some((name) => flags.has(name))) return false
-  return resources.length === (resources[0]?.includes('/') === true ? 1 : 2)
+  // An object is specified as either `TYPE/NAME` or `TYPE NAME`.
+  const argsPerObject = resources[0]?.includes('/') === true ? 1 : 2
+  return resources.length === argsPerObject
 }
 
 function computeChanges(

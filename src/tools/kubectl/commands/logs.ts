@@ -16,6 +16,18 @@ import { resolveTargetPods, selectContainers } from '../workloads/target-pods.ts
 const USAGE_MESSAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
 
+const DEFAULT_MAX_LOG_REQUESTS = 5
+/** The `--tail` value that prints the entire log. */
+const ALL_LINES = -1
+/** The default of `--tail` with a selector, in lines per container. */
+const SELECTOR_TAIL = 10
+
+interface LogSource {
+  readonly path: string
+  readonly query: Record<string, string>
+  readonly prefix: string
+}
+
 export const logs: Command = {
   name: 'logs',
   summary: 'Print the logs for a container in a pod',
@@ -38,11 +50,7 @@ export const logs: Command = {
   *run(invocation) {
     const { args, flags, namespace } = invocation
     const options = buildLogOptions(invocation)
-    const sources: {
-      readonly path: string
-      readonly query: Record<string, string>
-      readonly prefix: string
-    }[] = []
+    const sources: LogSource[] = []
     for (const pod of yield* resolveTargetPods(invocation, USAGE_MESSAGE)) {
       const requestedContainer = flags.text('container') || (args[1] ?? '')
       for (const container of yield* selectContainers(invocation, pod, requestedContainer)) {
@@ -56,7 +64,7 @@ export const logs: Command = {
       for (const source of sources) yield* printLog(source)
       return
     }
-    const maxLogRequests = flags.number('max-log-requests') ?? 5
+    const maxLogRequests = flags.number('max-log-requests') ?? DEFAULT_MAX_LOG_REQUESTS
     if (sources.length > maxLogRequests)
       throw failure(
         `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${maxLogRequests}, use --max-log-requests to increase the limit`,
@@ -68,18 +76,11 @@ export const logs: Command = {
   },
 }
 
+/** The lookahead prevents a prefix after the final newline. */
 const prefixLines = (prefix: string, text: string): string =>
   prefix === '' ? text : text.replace(/^(?=[\s\S])/gm, prefix)
 
-function* printLog({
-  path,
-  query,
-  prefix,
-}: {
-  readonly path: string
-  readonly query: Record<string, string>
-  readonly prefix: string
-}): Task<void> {
+function* printLog({ path, query, prefix }: LogSource): Task<void> {
   const result = yield* api.raw({ method: 'GET', path, query, headers: {} })
   if (!result.ok) throw apiFailure(result.status)
   if (typeof result.object === 'string' && result.object !== '')
@@ -102,9 +103,8 @@ function buildLogOptions({ args, command, flags }: Invocation): Record<string, s
     throw failure('at most one of `sinceTime` or `sinceSeconds` may be specified')
   const limitBytes = flags.number('limit-bytes') ?? 0
   if (limitBytes < 0) throw failure('--limit-bytes must be greater than 0')
-  // With a selector, `--tail` defaults to 10 lines per container.
-  const tail = flags.number('tail') ?? (flags.has('selector') ? 10 : -1)
-  if (tail < -1) throw failure('--tail must be greater than or equal to -1')
+  const tail = flags.number('tail') ?? (flags.has('selector') ? SELECTOR_TAIL : ALL_LINES)
+  if (tail < ALL_LINES) throw failure('--tail must be greater than or equal to -1')
   return {
     ...(flags.bool('previous') ? { previous: 'true' } : {}),
     ...(sinceMicros === 0 ? {} : { sinceSeconds: String(Math.round(sinceMicros / 1_000_000)) }),

@@ -28,6 +28,8 @@ import {
 import { PRINT_FLAGS } from '../print/format.ts'
 import { createResultPrinter } from '../print/result.ts'
 
+const UNSUPPORTED_MEDIA_TYPE = 415
+
 const PATCH_CONTENT_TYPES: Readonly<Record<string, string>> = {
   json: CONTENT_JSON_PATCH,
   merge: CONTENT_MERGE_PATCH,
@@ -61,7 +63,7 @@ export const patch: Command = {
       const path = pathOf(toObjectTarget(info), subresource)
       const query = buildWriteQuery(invocation, 'kubectl-patch')
       const result = yield* sendWriteRequest('PATCH', path, body, query, contentType)
-      if (!result.ok && result.status.code === 415) {
+      if (!result.ok && result.status.code === UNSUPPORTED_MEDIA_TYPE) {
         const kind = `${apiVersionOf(info.type)}, Kind=${info.type.kind}`
         throw failure(`${contentType} is not supported by ${kind}: ${result.status.message}`)
       }

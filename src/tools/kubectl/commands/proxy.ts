@@ -32,7 +32,8 @@ export const proxy: Command = {
   usage: 'kubectl proxy [--port=PORT] [options]',
   flags: [flag('port', 'number', 'p'), flag('api-prefix')],
   *run({ flags }) {
-    const port = (flags.number('port') ?? DEFAULT_PORT) || EPHEMERAL_PORT
+    const requestedPort = flags.number('port') ?? DEFAULT_PORT
+    const port = requestedPort === 0 ? EPHEMERAL_PORT : requestedPort
     // `openPorts` returns a port that is already in use, or 0 on success.
     if ((yield* openPorts([port])) !== 0)
       throw failure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)

@@ -72,6 +72,7 @@ export function* runRolloutUndo(invocation: Invocation): Task<void> {
   yield* forEachRollout(invocation, unsupportedMessage, function* (info, rollout) {
     const { object } = info
     const revisions = yield* listRevisions(info, rollout)
+    // The last revision is the current one. Revision 0 means the one before it.
     const revision =
       targetRevision === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === targetRevision)
     if (revision === undefined)
@@ -130,9 +131,10 @@ const ANNOTATIONS_TO_SKIP = [
  * `ANNOTATIONS_TO_SKIP`.
  */
 function buildRollbackAnnotations(deployment: JsonObject, replicaSet: JsonObject): JsonObject {
-  const filterAnnotations = (object: JsonObject, isSkipped: boolean): [string, Json][] =>
-    Object.entries(getMap(object, 'metadata', 'annotations')).filter(
-      ([key]) => ANNOTATIONS_TO_SKIP.includes(key) === isSkipped,
-    )
-  return Object.fromEntries([...filterAnnotations(deployment, true), ...filterAnnotations(replicaSet, false)])
+  const listAnnotations = (object: JsonObject): [string, Json][] =>
+    Object.entries(getMap(object, 'metadata', 'annotations'))
+  return Object.fromEntries([
+    ...listAnnotations(deployment).filter(([key]) => ANNOTATIONS_TO_SKIP.includes(key)),
+    ...listAnnotations(replicaSet).filter(([key]) => !ANNOTATIONS_TO_SKIP.includes(key)),
+  ])
 }

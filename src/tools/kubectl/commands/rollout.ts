@@ -8,14 +8,14 @@ import type { Task } from '../../../simulator/task.ts'
 import { now, print } from '../../shared/effects.ts'
 import { failure } from '../../shared/failure.ts'
 import { getField, getString, nameOf } from '../../shared/fields.ts'
-import { FILENAME_FLAGS, flag, omitFlags, SELECTOR_FLAG } from '../../shared/flags.ts'
+import { DRY_RUN_FLAG, FILENAME_FLAGS, flag, omitFlags, SELECTOR_FLAG } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
 import { buildWriteQuery } from '../dry-run.ts'
 import type { ResourceInfo } from '../objects.ts'
 import { toObjectTarget } from '../objects.ts'
 import { PRINT_FLAGS } from '../print/format.ts'
 import { createResultPrinter } from '../print/result.ts'
-import { computeDeadline, waitWithInformer } from '../wait-for.ts'
+import { computeDeadline, NO_TIMEOUT, waitWithInformer } from '../wait-for.ts'
 import { REVISION_ANNOTATION } from '../workloads/revisions.ts'
 import { runRolloutHistory, runRolloutUndo } from './rollout-history.ts'
 import {
@@ -76,7 +76,7 @@ export const rollout: Command = {
     subcommand('undo', 'Undo a previous rollout', runRolloutUndo, [
       ...omitFlags(MUTATION_FLAGS, 'field-manager'),
       flag('to-revision', 'number'),
-      flag('dry-run', 'text', '', 'unchanged'),
+      DRY_RUN_FLAG,
     ]),
   ],
 }
@@ -86,7 +86,8 @@ function* setPaused(invocation: Invocation, paused: boolean): Task<void> {
   const unsupportedMessage = (info: ResourceInfo): string =>
     `${objectErrorPrefix(info)} ${paused ? 'pausing' : 'resuming'} is not supported`
   const visit = function* (info: ResourceInfo): Task<void> {
-    if ((getField(info.object, 'spec', 'paused') === true) === paused)
+    const wasPaused = getField(info.object, 'spec', 'paused') === true
+    if (wasPaused === paused)
       throw failure(`${objectErrorPrefix(info)} ${paused ? 'is already paused' : 'is not paused'}`)
     const body = { spec: { paused: paused ? true : null } }
     const patched = yield* patchWorkload(info, body, buildWriteQuery(invocation, ROLLOUT_FIELD_MANAGER))
@@ -123,7 +124,7 @@ function* watchStatus(invocation: Invocation): Task<void> {
   const unsupportedMessage = (info: ResourceInfo): string =>
     `no status viewer has been implemented for ${groupKind(info)}`
   yield* forEachRollout(invocation, unsupportedMessage, function* (info, rollout) {
-    const deadline = yield* computeDeadline(flags.text('timeout'), '0')
+    const deadline = yield* computeDeadline(flags.text('timeout'), NO_TIMEOUT)
     // Print a status line for every update of the object, even if it repeats the previous line.
     function* condition(object: JsonObject | null): Task<boolean> {
       if (object === null) throw failure('object has been deleted')

@@ -40,7 +40,7 @@ export function* forEachRollout(
     if (rollout === undefined || !isSupported(rollout)) throw failure(unsupportedMessage(info))
     yield* visit(info, rollout)
   }
-  if ((yield* forEachObject(invocation, visitIfSupported, args, true)) === 0)
+  if ((yield* forEachObject(invocation, visitIfSupported, args, { allowBareType: true })) === 0)
     yield* printError(`No resources found in ${namespace} namespace.\n`)
 }
 

@@ -52,15 +52,17 @@ export const run: Command = {
     const manager = 'kubectl-run'
     const created = yield* createGeneratedObject(invocation, pod, { fieldManager: manager })
     const services = flags.bool('expose') ? [buildService(pod, flags.number('port'))] : []
-    // Create the Pod first but report it last, even if its Service fails.
+    const willAttach = shouldAttach(flags) && getDryRunStrategy(invocation) === 'none'
+    // The Pod is created first but reported last. `visitAll` reaches it even if its Service fails.
     yield* visitAll([...services, pod], function* (object) {
-      const shouldPrint = object !== pod || !shouldAttach(flags) || getDryRunStrategy(invocation) !== 'none'
-      const result =
-        object === pod ? created : yield* createGeneratedObject(invocation, object, { fieldManager: manager })
-      if (shouldPrint) yield* printResult(result, 'created')
+      if (object === pod) {
+        if (!willAttach) yield* printResult(created, 'created')
+        return
+      }
+      const service = yield* createGeneratedObject(invocation, object, { fieldManager: manager })
+      yield* printResult(service, 'created')
     })
-    if (shouldAttach(flags) && getDryRunStrategy(invocation) === 'none')
-      yield* handleAttachPod(invocation, created)
+    if (willAttach) yield* handleAttachPod(invocation, created)
   },
 }
 
@@ -102,8 +104,8 @@ function buildPod(invocation: Invocation): JsonObject {
     return { name: pair.slice(0, equalsIndex), value: pair.slice(equalsIndex + 1) }
   })
   const annotations: Record<string, string> = {}
-  for (const [key, value] of parsePairs(flags.list('annotations'), 'annotation', false).set)
-    setOwnProperty(annotations, key, value)
+  const annotationPairs = parsePairs(flags.list('annotations'), 'annotation', { supportRemove: false })
+  for (const [key, value] of annotationPairs.set) setOwnProperty(annotations, key, value)
   const container: JsonObject = {
     image: flags.text('image'),
     name,
@@ -129,7 +131,7 @@ function applyOverrides(pod: JsonObject, { flags }: Invocation): JsonObject {
   const overrides = flags.text('overrides')
   if (overrides === '') return pod
   const isStrategic = flags.text('override-type') === 'strategic'
-  const [patch] = readJson(overrides)
+  const patch = parseOverrides(overrides)
   if (!isJsonObject(patch)) throw failure('Invalid JSON Patch: the overrides are no object')
   if (!isStrategic) return asJsonObject(applyMergePatch(pod, patch))
   const result = applyStrategicMergePatch('Pod', pod, patch)
@@ -137,9 +139,9 @@ function applyOverrides(pod: JsonObject, { flags }: Invocation): JsonObject {
   return asJsonObject(result.value)
 }
 
-function readJson(text: string): readonly Json[] {
+function parseOverrides(text: string): Json {
   try {
-    return [JSON.parse(text) as Json]
+    return JSON.parse(text) as Json
   } catch {
     throw failure('Invalid JSON Patch: the overrides cannot be read')
   }

@@ -13,6 +13,9 @@ import { forEachObject, pathOf, readSubresource, sendWriteRequest, toObjectTarge
 import { PRINT_FLAGS } from '../print/format.ts'
 import { createResultPrinter } from '../print/result.ts'
 
+/** The default of `--current-replicas`, which accepts any replica count. */
+const NO_PRECONDITION = -1
+
 export const scale: Command = {
   name: 'scale',
   summary: 'Set a new size for a deployment, replica set, or replication controller',
@@ -34,13 +37,15 @@ export const scale: Command = {
     if (replicas === undefined) throw failure('required flag(s) "replicas" not set')
     if (replicas < 0)
       throw failure('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0')
-    const expected = flags.number('current-replicas') ?? -1
-    if (expected < -1) throw failure('The --current-replicas must specify an integer of -1 or greater')
+    const expected = flags.number('current-replicas') ?? NO_PRECONDITION
+    if (expected < NO_PRECONDITION)
+      throw failure('The --current-replicas must specify an integer of -1 or greater')
     const query = buildWriteQuery(invocation, 'kubectl')
     const visit = function* (info: ResourceInfo): Task<void> {
-      const current =
-        expected < 0 ? expected : getNumber(yield* readSubresource(info, 'scale'), 'spec', 'replicas')
-      if (expected !== current) throw failure(`Expected replicas to be ${expected}, was ${current}`)
+      if (expected !== NO_PRECONDITION) {
+        const current = getNumber(yield* readSubresource(info, 'scale'), 'spec', 'replicas')
+        if (expected !== current) throw failure(`Expected replicas to be ${expected}, was ${current}`)
+      }
       const path = pathOf(toObjectTarget(info), 'scale')
       const result = yield* sendWriteRequest(
         'PATCH',

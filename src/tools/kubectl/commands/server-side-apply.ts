@@ -62,6 +62,7 @@ export function* applyServerSide(
   const managedFields = upgradeManagedFields(managedFieldsOf(annotatedObject), isClientSideEntry)
   const patch = [
     { op: 'replace', path: '/metadata/managedFields', value: managedFields },
+    // Setting the resourceVersion makes the patch fail with a conflict if the object has changed meanwhile.
     {
       op: 'replace',
       path: '/metadata/resourceVersion',

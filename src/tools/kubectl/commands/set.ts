@@ -98,7 +98,7 @@ export const set: Command = {
 function* setImage(invocation: Invocation): Task<void> {
   const { resources, pairs } = splitPairs(invocation.args, 'image')
   const infos = yield* findObjects(invocation, resources)
-  const images = [...parsePairs(pairs, 'image', false).set]
+  const images = [...parsePairs(pairs, 'image', { supportRemove: false }).set]
   if (images.length === 0) throw failure('at least one image update is required')
   if (images.length > 1 && images.some(([name]) => name === '*'))
     throw failure(

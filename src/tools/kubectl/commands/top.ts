@@ -150,7 +150,8 @@ function* topPods(invocation: Invocation): Task<void> {
     'MEMORY(bytes)',
   ]
   const sum = rows.reduce((total, { usage }) => addUsage(total, usage), ZERO_USAGE)
-  const blankCells = headers.slice(2).map(() => '')
+  // The totals fill only the last two columns.
+  const blankCells = headers.slice(0, -2).map(() => '')
   const footerRows = flags.bool('sum')
     ? [
         [...blankCells, '________', '________'],

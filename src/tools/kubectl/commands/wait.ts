@@ -53,6 +53,7 @@ function parseWaitCondition(condition: string): WaitPredicate {
 
 /** Parses `{.status.phase}=Running`. A single `=` separates the path and the value. */
 function parseJsonPathCondition(expression: string): WaitPredicate {
+  // Mask the `==` of filters, so that the expression isn't split there.
   const [path = '', value, extra] = expression
     .replaceAll('==', '\0')
     .split('=')
@@ -100,10 +101,10 @@ function* runWait(invocation: Invocation): Task<void> {
   const forFlag = flags.text('for')
   const predicate = parseWaitCondition(forFlag)
   const mayBeAbsent = ['delete', 'create'].includes(forFlag.toLowerCase())
-  // A timeout of 0 checks the condition once.
-  const checkOnce =
-    flags.has('timeout') && /^[+-]?0/.test(flags.text('timeout')) && !/[1-9]/.test(flags.text('timeout'))
-  const deadline = checkOnce ? yield* now() : yield* computeDeadline(flags.text('timeout'), '30s')
+  const timeout = flags.text('timeout')
+  // A timeout of zero in any unit, such as `0` or `0s`, checks the condition once.
+  const checkOnce = /^[+-]?0/.test(timeout) && !/[1-9]/.test(timeout)
+  const deadline = checkOnce ? yield* now() : yield* computeDeadline(timeout, '30s')
   const targets = yield* findTargets(invocation)
   if (targets.length === 0 && forFlag.toLowerCase() !== 'delete') throw failure('no matching resources found')
   yield* visitAll(targets, function* (target) {

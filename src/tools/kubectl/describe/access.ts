@@ -28,6 +28,7 @@ const stringsOf = (rule: Json, field: string): readonly string[] => getArray(rul
 export function formatRuleRows(rules: readonly Json[]): readonly string[] {
   const rows = new Map<string, Row>()
   const add = (row: Row): void => {
+    // Verbs are merged per resource, but not per URL.
     const key = [row.group, row.resource, row.url, row.name, row.url === '' ? '' : row.verbs].join('|')
     const existingVerbs = rows.get(key)?.verbs ?? []
     rows.set(key, { ...row, verbs: [...new Set([...existingVerbs, ...row.verbs])] })

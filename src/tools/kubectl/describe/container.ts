@@ -133,7 +133,9 @@ function resolveResourceField(container: Json, resource: string, divisor: string
   const [requirementField = '', ...name] = resource.split('.')
   const parseAmount = resource.endsWith('.cpu') ? milliValue : unitValue
   const amount = getString(container, 'resources', requirementField, name.join('.')) || '0'
-  return Math.ceil(parseAmount(amount) / (parseAmount(divisor || '1') || parseAmount('1')))
+  // A divisor that is unset or zero means 1.
+  const unit = parseAmount(divisor || '1') || parseAmount('1')
+  return Math.ceil(parseAmount(amount) / unit)
 }
 
 /** Resolves a downward API path such as `metadata.name` or `metadata.labels['app']`. */
@@ -149,7 +151,8 @@ function describeMounts(container: Json): string {
   if (mounts.length === 0) return line(2, 'Mounts:\t<none>')
   const rows = mounts.map((mount) => {
     const path = getString(mount, 'subPath')
-    const mountFlags = `${getField(mount, 'readOnly') === true ? 'ro' : 'rw'}${path === '' ? '' : `,path=${JSON.stringify(path)}`}`
+    const mode = getField(mount, 'readOnly') === true ? 'ro' : 'rw'
+    const mountFlags = path === '' ? mode : `${mode},path=${JSON.stringify(path)}`
     return line(3, `${getString(mount, 'mountPath')} from ${getString(mount, 'name')} (${mountFlags})`)
   })
   return line(2, 'Mounts:') + rows.join('')

@@ -53,13 +53,15 @@ export function formatAnnotationLines(title: string, map: JsonObject, level = 0)
   const keys = Object.keys(map)
     .filter((key) => key !== LAST_APPLIED)
     .sort()
+  const indent = '  '
+  const maxPartLength = MAX_ANNOTATION_LENGTH - indent.length
   const shorten = (part: string): string =>
-    part.length > MAX_ANNOTATION_LENGTH - 2 ? `${part.slice(0, MAX_ANNOTATION_LENGTH - 2)}...` : part
+    part.length > maxPartLength ? `${part.slice(0, maxPartLength)}...` : part
   const entries = keys.flatMap((key) => {
     const value = getString(map, key).replace(/\n$/, '')
-    return value.includes('\n') || key.length + value.length + 2 > MAX_ANNOTATION_LENGTH
-      ? [`${key}:`, ...value.split('\n').map((part) => `  ${shorten(part)}`)]
-      : [`${key}: ${value}`]
+    const singleLine = `${key}: ${value}`
+    if (!value.includes('\n') && singleLine.length <= MAX_ANNOTATION_LENGTH) return [singleLine]
+    return [`${key}:`, ...value.split('\n').map((part) => `${indent}${shorten(part)}`)]
   })
   return multiline(level, title, entries)
 }
@@ -95,6 +97,7 @@ export function formatRfc1123Time(time: string): string {
   const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}:\d{2}:\d{2})/.exec(time)
   if (micros === undefined || match === null) return time
   const [, year = '', month = '', day = '', clock = ''] = match
+  // Adding 7 keeps the index in range for times before virtual time 0.
   const weekday = ((Math.floor(micros / DAY_MICROS) % 7) + 7) % 7
   return `${DAYS[weekday] ?? ''}, ${day} ${MONTHS[Number(month) - 1] ?? ''} ${year} ${clock} +0000`
 }

@@ -113,16 +113,15 @@ export function* describe(invocation: Invocation): Task<void> {
     isFirst = false
   }
   try {
-    if ((yield* forEachObject(invocation, printDescription, args, true)) > 0) return
+    if ((yield* forEachObject(invocation, printDescription, args, { allowBareType: true })) > 0) return
   } catch (error) {
     // If no object has the exact name, treat the name as a prefix.
     const [type = '', prefix = '', extraArg] = args
     const isNotFound =
       error instanceof CommandFailure && error.stderr.startsWith('Error from server (NotFound)')
     if (!isNotFound || prefix === '' || extraArg !== undefined) throw error
-    const prefixMatches = (yield* findObjects(invocation, [type], true)).filter(({ object }) =>
-      nameOf(object).startsWith(prefix),
-    )
+    const candidates = yield* findObjects(invocation, [type], { allowBareType: true })
+    const prefixMatches = candidates.filter(({ object }) => nameOf(object).startsWith(prefix))
     if (prefixMatches.length === 0) throw error
     for (const info of prefixMatches) yield* print(`${yield* describeObject(invocation, info)}\n`)
     return

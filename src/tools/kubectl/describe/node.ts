@@ -95,9 +95,9 @@ const SYSTEM_INFO: Readonly<Record<string, string>> = {
 
 function* describeLease(name: string): Task<string> {
   const result = yield* api.get(LEASES, 'kube-node-lease', name)
-  const lease = result.ok ? asJsonObject(result.object) : {}
-  const holder = getString(lease, 'spec', 'holderIdentity')
   if (!result.ok) return line(0, `Lease:\tFailed to get lease: ${result.status.message ?? ''}`)
+  const lease = asJsonObject(result.object)
+  const holder = getString(lease, 'spec', 'holderIdentity')
   const formatLeaseTime = (field: string): string => {
     const timestamp = getString(lease, 'spec', field)
     return timestamp === '' ? '<unset>' : formatRfc1123Time(timestamp)
@@ -111,12 +111,11 @@ function* describeLease(name: string): Task<string> {
 }
 
 function formatConditions(node: JsonObject): string {
-  const rows = getArray(node, 'status', 'conditions').map((condition) =>
-    line(
-      1,
-      `${getString(condition, 'type')} \t${getString(condition, 'status')} \t${formatRfc1123Time(getString(condition, 'lastHeartbeatTime'))} \t${formatRfc1123Time(getString(condition, 'lastTransitionTime'))} \t${getString(condition, 'reason')} \t${getString(condition, 'message')}`,
-    ),
-  )
+  const rows = getArray(node, 'status', 'conditions').map((condition) => {
+    const cell = (field: string): string => getString(condition, field)
+    const times = ['lastHeartbeatTime', 'lastTransitionTime'].map((field) => formatRfc1123Time(cell(field)))
+    return line(1, [cell('type'), cell('status'), ...times, cell('reason'), cell('message')].join(' \t'))
+  })
   if (rows.length === 0) return ''
   const header = line(1, 'Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage')
   return (
@@ -135,7 +134,8 @@ function describeNodeResources(
   const withPercentage = (name: string, amount: string): string => {
     const parseAmount = name === 'cpu' ? milliValue : unitValue
     const available = parseAmount(getString(allocatable, name) || '0')
-    return `${amount} (${available === 0 ? 0 : Math.trunc((parseAmount(amount) * 100) / available)}%)`
+    const percent = available === 0 ? 0 : Math.trunc((parseAmount(amount) * 100) / available)
+    return `${amount} (${percent}%)`
   }
   const podResources = pods.map((pod) => ({
     pod,

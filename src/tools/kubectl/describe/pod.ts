@@ -106,28 +106,23 @@ function formatSpreadConstraint(constraint: Json): string {
 
 function formatConditions(pod: JsonObject): string {
   const conditions = getArray(pod, 'status', 'conditions')
-  const formatRows = (entries: readonly (readonly [type: string, status: string])[]): string =>
-    entries.map(([type, status]) => line(1, `${type} \t${status} `)).join('')
+  const formatTable = (title: string, rows: readonly (readonly string[])[]): string => {
+    if (rows.length === 0) return ''
+    const lines = rows.map(([type, status]) => line(1, `${type} \t${status} `))
+    return line(0, title) + line(1, 'Type\tStatus') + lines.join('')
+  }
   const gates = getArray(pod, 'spec', 'readinessGates').map((gate) => getString(gate, 'conditionType'))
   const statusOf = (type: string): string =>
     getString(
       conditions.find((condition) => getString(condition, 'type') === type),
       'status',
     ) || '<none>'
-  return [
-    gates.length === 0
-      ? ''
-      : line(0, 'Readiness Gates:') +
-        line(1, 'Type\tStatus') +
-        formatRows(gates.map((type) => [type, statusOf(type)])),
-    conditions.length === 0
-      ? ''
-      : line(0, 'Conditions:') +
-        line(1, 'Type\tStatus') +
-        formatRows(
-          conditions.map((condition) => [getString(condition, 'type'), getString(condition, 'status')]),
-        ),
-  ].join('')
+  const gateRows = gates.map((type) => [type, statusOf(type)])
+  const conditionRows = conditions.map((condition) => [
+    getString(condition, 'type'),
+    getString(condition, 'status'),
+  ])
+  return formatTable('Readiness Gates:', gateRows) + formatTable('Conditions:', conditionRows)
 }
 
 function formatToleration(toleration: Json): string {
@@ -137,10 +132,9 @@ function formatToleration(toleration: Json): string {
     getString(toleration, 'effect'),
   ]
   const taint = `${key}${value === '' ? '' : `=${value}`}${effect === '' ? '' : `:${effect}`}`
-  const operatorSuffix =
-    getString(toleration, 'operator') === 'Exists' && value === ''
-      ? `${key === '' && effect === '' ? '' : ' '}op=Exists`
-      : ''
+  const showsOperator = getString(toleration, 'operator') === 'Exists' && value === ''
+  const separator = taint === '' ? '' : ' '
+  const operatorSuffix = showsOperator ? `${separator}op=Exists` : ''
   const seconds = getField(toleration, 'tolerationSeconds')
   return `${taint}${operatorSuffix}${seconds === undefined ? '' : ` for ${String(seconds)}s`}`
 }

@@ -18,6 +18,7 @@ import { formatMetadataLines, formatPairs, line, orNone } from './formatting.ts'
 
 export const describeService: Describer = function* (service) {
   const slices = yield* listEndpointSlices(service)
+  const healthCheckNodePort = getString(service, 'spec', 'healthCheckNodePort')
   const joinSpecList = (field: string): string => getArray(service, 'spec', field).join(',')
   const optionalLine = (title: string, value: string): string =>
     value === '' ? '' : line(0, `${title}:\t${value}`)
@@ -39,8 +40,8 @@ export const describeService: Describer = function* (service) {
     line(0, `Session Affinity:\t${getString(service, 'spec', 'sessionAffinity')}`),
     specLine('External Traffic Policy', 'externalTrafficPolicy'),
     specLine('Internal Traffic Policy', 'internalTrafficPolicy'),
-    // A port of 0 means unset, so its line is dropped.
-    specLine('HealthCheck NodePort', 'healthCheckNodePort').replace(/^.*\t0\n$/, ''),
+    // A port of 0 means unset.
+    healthCheckNodePort === '0' ? '' : optionalLine('HealthCheck NodePort', healthCheckNodePort),
     optionalLine('LoadBalancer Source Ranges', joinSpecList('loadBalancerSourceRanges')),
     specLine('Traffic Distribution', 'trafficDistribution'),
   ].join('')

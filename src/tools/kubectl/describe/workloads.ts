@@ -118,11 +118,9 @@ export function* describePodsStatus(workload: JsonObject): Task<string> {
   const listResult = yield* api.list(PODS, namespaceOf(workload), {
     labelSelector: formatPodSelector(workload),
   })
-  const countByPhase: Record<string, number> = {}
-  for (const pod of listResult.ok ? listResult.object.items : [])
-    if (getControllerOf(pod)?.uid === uid)
-      countByPhase[pod.status.phase ?? ''] = (countByPhase[pod.status.phase ?? ''] ?? 0) + 1
-  const count = (phase: string): number => countByPhase[phase] ?? 0
+  const pods = listResult.ok ? listResult.object.items : []
+  const ownedPods = pods.filter((pod) => getControllerOf(pod)?.uid === uid)
+  const count = (phase: string): number => ownedPods.filter((pod) => pod.status.phase === phase).length
   return line(
     0,
     `Pods Status:\t${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`,

@@ -29,7 +29,8 @@ export function runGenerator(
       ? plainData
       : Object.fromEntries(Object.entries(plainData).map(([key, value]) => [key, encodeBase64(value)]))
   const options = { ...globalOptions, ...getMap(generator, 'options') }
-  const [labels, annotations] = ['labels', 'annotations'].map((field) => getMap(options, field))
+  const labels = getMap(options, 'labels')
+  const annotations = getMap(options, 'annotations')
   const behavior = getString(generator, 'behavior') || 'create'
   const existing = resources.find((resource) => kindOf(resource) === kind && matchesName(resource, name))
   if (behavior !== 'create') {
@@ -44,8 +45,8 @@ export function runGenerator(
     kind,
     metadata: {
       name,
-      ...(Object.keys(labels ?? {}).length === 0 ? {} : { labels: labels ?? {} }),
-      ...(Object.keys(annotations ?? {}).length === 0 ? {} : { annotations: annotations ?? {} }),
+      ...(Object.keys(labels).length === 0 ? {} : { labels }),
+      ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
     },
     ...(Object.keys(data).length === 0 ? {} : { data }),
     ...(kind === 'Secret' ? { type: getString(generator, 'type') || 'Opaque' } : {}),
@@ -61,11 +62,8 @@ function loadData(generator: Json, readFile: (path: string) => string): Record<s
   const addLiteral = (line: string): void => {
     const equalsIndex = line.indexOf('=')
     if (equalsIndex <= 0) throw failure(`invalid literal source ${line}, expected key=value`)
-    setOwnProperty(
-      data,
-      line.slice(0, equalsIndex),
-      line.slice(equalsIndex + 1).replace(/^(["'])(.*)\1$/, '$2'),
-    )
+    const unquotedValue = line.slice(equalsIndex + 1).replace(/^(["'])(.*)\1$/, '$2')
+    setOwnProperty(data, line.slice(0, equalsIndex), unquotedValue)
   }
   for (const file of getArray(generator, 'files').map(String)) {
     const [key = '', path = key] = file.split('=')
@@ -73,7 +71,10 @@ function loadData(generator: Json, readFile: (path: string) => string): Record<s
   }
   const env = getString(generator, 'env')
   for (const path of [...getArray(generator, 'envs').map(String), ...(env === '' ? [] : [env])])
-    for (const line of readFile(path).split('\n')) if (/^\s*[^#\s]/.test(line)) addLiteral(line.trim())
+    for (const line of readFile(path).split('\n')) {
+      const literal = line.trim()
+      if (literal !== '' && !literal.startsWith('#')) addLiteral(literal)
+    }
   for (const literal of getArray(generator, 'literals')) addLiteral(String(literal))
   return data
 }

@@ -185,16 +185,15 @@ function runTransformers(
   result = result.map((resource) => {
     const namespacedResource = applyNamespace(resource, namespace ?? '')
     const scaledResource = withReplicas(namespacedResource, getArray(spec, 'replicas'))
-    const labeledResource = getArray(spec, 'labels').reduce<Resource>(
-      (current, labels) =>
-        withLabels(
-          current,
-          getMap(labels, 'pairs'),
-          getField(labels, 'includeSelectors') === true,
-          getField(labels, 'includeTemplates') === true,
-        ),
-      withLabels(scaledResource, getMap(spec, 'commonLabels'), true, true),
-    )
+    let labeledResource = withLabels(scaledResource, getMap(spec, 'commonLabels'), {
+      includeSelectors: true,
+      includeTemplates: true,
+    })
+    for (const labels of getArray(spec, 'labels'))
+      labeledResource = withLabels(labeledResource, getMap(labels, 'pairs'), {
+        includeSelectors: getField(labels, 'includeSelectors') === true,
+        includeTemplates: getField(labels, 'includeTemplates') === true,
+      })
     const annotatedResource = withAnnotations(labeledResource, getMap(spec, 'commonAnnotations'))
     return {
       ...annotatedResource,

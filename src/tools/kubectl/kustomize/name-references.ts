@@ -1,7 +1,7 @@
 // Renames objects and updates references to their old names. Models kustomize's nameReference transformer,
 // but recognizes references by field name.
 import type { Json, JsonObject } from '../../../simulator/json.ts'
-import { isJsonArray, isJsonObject } from '../../../simulator/json.ts'
+import { getOwn, isJsonArray, isJsonObject } from '../../../simulator/json.ts'
 import { getString, nameOf } from '../../shared/fields.ts'
 import type { Resource } from './resource.ts'
 import { kindOf, withMetadata } from './resource.ts'
@@ -51,12 +51,10 @@ export function renameResources(
 function updateReferences(value: Json, field: string, resolveName: NameResolver): Json {
   if (isJsonArray(value)) return value.map((item) => updateReferences(item, field, resolveName))
   if (!isJsonObject(value)) {
-    const kind = Object.hasOwn(KIND_BY_NAME_FIELD, field) ? KIND_BY_NAME_FIELD[field] : undefined
+    const kind = getOwn(KIND_BY_NAME_FIELD, field)
     return kind === undefined || typeof value !== 'string' ? value : resolveName(kind, value)
   }
-  const impliedKind = Object.hasOwn(KIND_BY_REFERENCE_FIELD, field)
-    ? KIND_BY_REFERENCE_FIELD[field]
-    : undefined
+  const impliedKind = getOwn(KIND_BY_REFERENCE_FIELD, field)
   const kind = impliedKind ?? (TYPED_REFERENCE_FIELDS.includes(field) ? getString(value, 'kind') : undefined)
   return Object.fromEntries(
     Object.entries(value).map(([key, child]) => [

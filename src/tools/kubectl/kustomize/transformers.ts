@@ -28,12 +28,12 @@ function mergeAtPath(
   value: JsonObject,
   path: readonly string[],
   entries: JsonObject,
-  createMissing: boolean,
+  { createMissing = true } = {},
 ): JsonObject {
   const [first, ...rest] = path
   if (first === undefined) return { ...value, ...entries }
   if (!createMissing && !isJsonObject(value[first])) return value
-  return { ...value, [first]: mergeAtPath(getMap(value, first), rest, entries, createMissing) }
+  return { ...value, [first]: mergeAtPath(getMap(value, first), rest, entries, { createMissing }) }
 }
 
 const POD_TEMPLATE_PATHS = [
@@ -46,40 +46,37 @@ function mergeIntoPodTemplates(object: JsonObject, metadataField: string, entrie
     (updatedObject, path) =>
       getField(updatedObject, ...path) === undefined
         ? updatedObject
-        : mergeAtPath(updatedObject, [...path, 'metadata', metadataField], entries, true),
+        : mergeAtPath(updatedObject, [...path, 'metadata', metadataField], entries),
     object,
   )
+}
+
+interface LabelOptions {
+  readonly includeSelectors: boolean
+  readonly includeTemplates: boolean
 }
 
 export function withLabels(
   resource: Resource,
   labels: JsonObject,
-  includeSelectors: boolean,
-  includeTemplates: boolean,
+  { includeSelectors, includeTemplates }: LabelOptions,
 ): Resource {
   if (Object.keys(labels).length === 0) return resource
-  let object = mergeAtPath(resource.object, ['metadata', 'labels'], labels, true)
+  let object = mergeAtPath(resource.object, ['metadata', 'labels'], labels)
   if (includeSelectors || includeTemplates) object = mergeIntoPodTemplates(object, 'labels', labels)
   if (!includeSelectors) return { ...resource, object }
   const hasMapSelector = ['Service', 'ReplicationController'].includes(kindOf(resource))
-  const path = hasMapSelector ? ['spec', 'selector'] : ['spec', 'selector', 'matchLabels']
-  const hasSelector =
-    hasMapSelector ||
-    POD_TEMPLATE_PATHS.some(
-      (templatePath) =>
-        getField(object, ...templatePath) !== undefined && !templatePath.includes('jobTemplate'),
-    )
+  const hasPodTemplate = getField(object, 'spec', 'template') !== undefined
   const hasGeneratedSelector = kindOf(resource) === 'Job'
-  return {
-    ...resource,
-    object:
-      hasSelector && !hasGeneratedSelector ? mergeAtPath(object, path, labels, !hasMapSelector) : object,
-  }
+  if (hasMapSelector) object = mergeAtPath(object, ['spec', 'selector'], labels, { createMissing: false })
+  else if (hasPodTemplate && !hasGeneratedSelector)
+    object = mergeAtPath(object, ['spec', 'selector', 'matchLabels'], labels)
+  return { ...resource, object }
 }
 
 export function withAnnotations(resource: Resource, annotations: JsonObject): Resource {
   if (Object.keys(annotations).length === 0) return resource
-  const object = mergeAtPath(resource.object, ['metadata', 'annotations'], annotations, true)
+  const object = mergeAtPath(resource.object, ['metadata', 'annotations'], annotations)
   return { ...resource, object: mergeIntoPodTemplates(object, 'annotations', annotations) }
 }
 
@@ -104,13 +101,14 @@ export function withImages(value: Json, images: readonly Json[]): Json {
 }
 
 function rewriteImage(image: string, images: readonly Json[]): string {
-  const [, name = image, tag = ''] = /^(.*?)((?::[^:/@]+)?(?:@.*)?)$/.exec(image) ?? []
+  // Splits `name[:tag][@digest]`. A tag has no slash, which distinguishes it from a registry's port.
+  const [, name = image, tagAndDigest = ''] = /^(.*?)((?::[^:/@]+)?(?:@.*)?)$/.exec(image) ?? []
   const override = images.find((entry) => getString(entry, 'name') === name)
   if (override === undefined) return image
   const [newTag, digest] = [getString(override, 'newTag'), getString(override, 'digest')]
   const newName = getString(override, 'newName') || name
   if (digest !== '') return `${newName}@${digest}`
-  return newTag === '' ? `${newName}${tag}` : `${newName}:${newTag}`
+  return newTag === '' ? `${newName}${tagAndDigest}` : `${newName}:${newTag}`
 }
 
 export function withReplicas(resource: Resource, overrides: readonly Json[]): Resource {
@@ -119,7 +117,7 @@ export function withReplicas(resource: Resource, overrides: readonly Json[]): Re
   if (override === undefined || !isScalable) return resource
   return {
     ...resource,
-    object: mergeAtPath(resource.object, ['spec'], { replicas: getField(override, 'count') ?? 0 }, true),
+    object: mergeAtPath(resource.object, ['spec'], { replicas: getField(override, 'count') ?? 0 }),
   }
 }
 
@@ -134,13 +132,14 @@ export function patchResources(
   target: Json | undefined,
 ): readonly Resource[] {
   const [kind, name] = ['kind', 'name'].map((field) => getString(target, field))
-  const isTarget = (resource: Resource): boolean =>
-    target === undefined
-      ? kindOf(resource) === getString(patch, 'kind') &&
-        matchesName(resource, getString(patch, 'metadata', 'name'))
-      : (!kind || kindOf(resource) === kind) &&
-        (!name || matchesName(resource, name)) &&
-        matchesLabelSelector(resource, getString(target, 'labelSelector'))
+  const isNamedByPatch = (resource: Resource): boolean =>
+    kindOf(resource) === getString(patch, 'kind') &&
+    matchesName(resource, getString(patch, 'metadata', 'name'))
+  const isSelected = (resource: Resource): boolean =>
+    (!kind || kindOf(resource) === kind) &&
+    (!name || matchesName(resource, name)) &&
+    matchesLabelSelector(resource, getString(target, 'labelSelector'))
+  const isTarget = target === undefined ? isNamedByPatch : isSelected
   if (target === undefined && !resources.some(isTarget)) {
     const id = `${getString(patch, 'kind')}.${getString(patch, 'metadata', 'name')}`
     throw failure(`no matches for Id ${id}; failed to find unique target for patch ${id}`)
@@ -159,15 +158,21 @@ function matchesLabelSelector({ object }: Resource, rawSelector: string): boolea
   return selectorMatches(selector.value, getMap(object, 'metadata', 'labels') as Labels)
 }
 
+function applyPatch(
+  kind: string,
+  object: JsonObject,
+  patch: Json,
+): { readonly value: Json } | { readonly error: string } {
+  if (isJsonArray(patch)) return applyJsonPatch(object, patch)
+  const hasSchema = getStructFields(kind) !== undefined
+  return hasSchema ? applyStrategicMergePatch(kind, object, patch) : { value: applyMergePatch(object, patch) }
+}
+
 function patchResource(resource: Resource, patch: Json): JsonObject {
   const { object } = resource
   const kind = kindOf(resource)
   const name = nameOf(object)
-  const result = isJsonArray(patch)
-    ? applyJsonPatch(object, patch)
-    : getStructFields(kind) === undefined
-      ? { value: applyMergePatch(object, patch) }
-      : applyStrategicMergePatch(kind, object, patch)
+  const result = applyPatch(kind, object, patch)
   if ('error' in result) throw failure(`the patch for ${kind} "${name}" does not apply: ${result.error}`)
   const updatedObject = isJsonObject(result.value) ? result.value : object
   // Keep the current name, because the patch may refer to the object by a previous name.

@@ -34,14 +34,12 @@ export function listDirectoryFiles(
   // the slash.
   const prefix = joinPath(directory, `${directoryPath}/-`).slice(0, -1)
   const displayPath = directoryPath.replace(/^(?:\.\/+)+/, '').replace(/\/+$/, '')
+  const isWorkingDirectory = (displayPath === '' || displayPath === '.') && !directoryPath.startsWith('/')
   return Object.entries(contents)
     .filter(([path]) => path.startsWith(prefix) && (recursive || !path.slice(prefix.length).includes('/')))
     .map(([path, text]) => {
       const name = path.slice(prefix.length)
-      return [
-        /^\.?$/.test(displayPath) && !directoryPath.startsWith('/') ? name : `${displayPath}/${name}`,
-        text,
-      ] as const
+      return [isWorkingDirectory ? name : `${displayPath}/${name}`, text] as const
     })
     .sort(([a], [b]) => (a < b ? -1 : 1))
 }

@@ -80,8 +80,9 @@ function resolveFilename(name: string, invocation: Invocation): readonly (readon
   if (directoryFiles.length > 0) return directoryFiles
   const globMatches = /[*?[]/.test(name) ? expandPathGlob(files, name) : []
   if (globMatches.length > 0) return globMatches.flatMap((path) => resolveFilename(path, invocation))
+  const isWorkingDirectory = /^\.\/*$/.test(name)
   throw failure(
-    /^\.\/*$/.test(name)
+    isWorkingDirectory
       ? `error reading [${name}]: recognized file extensions are [.json .yaml .yml]`
       : `the path "${name}" does not exist`,
   )

@@ -51,7 +51,8 @@ export function createPrinter(invocation: Invocation, callerFormats: readonly st
   const equalsIndex = output.indexOf('=')
   const formatName = equalsIndex < 0 ? output : output.slice(0, equalsIndex)
   if (output === '' || callerFormats.includes(formatName)) return null
-  if (!FORMATS.includes(formatName) || (equalsIndex >= 0 && !/template|jsonpath/.test(formatName)))
+  const hasUnexpectedTemplate = equalsIndex >= 0 && !/template|jsonpath/.test(formatName)
+  if (!FORMATS.includes(formatName) || hasUnexpectedTemplate)
     throw failure(
       `unable to match a printer suitable for the output format "${output}", allowed formats are: ${[...FORMATS, ...callerFormats].sort().join(',')}`,
     )

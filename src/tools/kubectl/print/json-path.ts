@@ -74,11 +74,11 @@ function render(
     if (node.type === 'action') {
       for (const value of values) consumeBudgetForValue(budget, value)
       text += formatValues(values)
+      continue
     }
     // As in upstream, a `range` without `end` also renders its body once for the enclosing object.
-    else
-      for (const item of node.isUnterminated ? [...values, root] : values)
-        text += render(node.body, item, formatValues, budget)
+    const items = node.isUnterminated ? [...values, root] : values
+    for (const item of items) text += render(node.body, item, formatValues, budget)
   }
   return text
 }

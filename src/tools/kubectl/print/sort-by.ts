@@ -38,5 +38,6 @@ function compare(a: Json | undefined, b: Json | undefined): number {
 const naturalKey = (text: string): string =>
   text.replace(/\d+/g, (number) => {
     const digits = number.replace(/^0+/, '')
+    // Numbers compare by their count of significant digits, then by those digits, then by leading zeros.
     return `\0${String.fromCharCode(digits.length)}${digits}${String.fromCharCode(number.length)}`
   })

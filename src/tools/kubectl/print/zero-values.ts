@@ -39,7 +39,8 @@ export function withZeroValues(typeName: string, object: JsonObject): JsonObject
   const filled: Record<string, Json> = { ...getOwn(ZERO_VALUES, typeName), ...object }
   const alwaysPresent = listAlwaysPresentFields(typeName)
   for (const [name, field] of getStructFields(typeName) ?? []) {
-    const value = object[name] ?? (field.form === 'struct' && alwaysPresent.includes(name) ? {} : undefined)
+    const defaultsToEmpty = field.form === 'struct' && alwaysPresent.includes(name)
+    const value = object[name] ?? (defaultsToEmpty ? {} : undefined)
     if (value !== undefined) filled[name] = fillValue(field, value)
   }
   return filled

@@ -19,7 +19,8 @@ const IGNORABLE_FLAGS: ReadonlySet<string> = new Set(
 function parseFlag(entry: string): UpstreamFlag {
   const [name = '', type, short] = entry.split(':')
   const isIgnorable = IGNORABLE_FLAGS.has(name)
-  // The help doesn't say which values are optional, as that of `--cascade` is. A rejected flag needs none.
+  // The upstream help doesn't show whether a value is optional, as it is for `--cascade`. A flag that will be
+  // rejected is parsed as if it were, so that the error is "not simulated" rather than "needs an argument".
   const noOptDefault = type === 'text' && !isIgnorable ? 'true' : ''
   return { ...flag(name, type as FlagSpec['type'], short, noOptDefault), isIgnorable }
 }

@@ -107,11 +107,13 @@ function byLogging(a: JsonObject, b: JsonObject): number {
       0,
       ...getArray(pod, 'status', 'containerStatuses').map((status) => getNumber(status, 'restartCount')),
     )
+  const isScheduled = (pod: JsonObject): boolean => getString(pod, 'spec', 'nodeName') !== ''
+  // Unlisted phases get -1, so they come first.
   const phaseRank = (pod: JsonObject): number =>
     ['Unknown', 'Pending'].indexOf(getString(pod, 'status', 'phase'))
   const [readyTimeA, readyTimeB] = [readySince(a), readySince(b)]
   return (
-    Number(getString(b, 'spec', 'nodeName') !== '') - Number(getString(a, 'spec', 'nodeName') !== '') ||
+    Number(isScheduled(b)) - Number(isScheduled(a)) ||
     phaseRank(a) - phaseRank(b) ||
     Number(readyTimeB !== '') - Number(readyTimeA !== '') ||
     compareStrings(readyTimeA, readyTimeB) ||
