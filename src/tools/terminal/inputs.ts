@@ -42,6 +42,7 @@ export function waitForEditor(
 
 /** Returns the text that the user saved, or null if the editor was closed without saving. */
 function getSavedText({ name, text }: EditorBuffer, { line, files }: LineMessage): string | null {
+  // Matches vi's commands that write the file, such as `:w`, `:wq!` and `:x`.
   const isSaved = /^:?(?:wq?a?|x)!?$/.test(line.trim())
   return isSaved ? (files[name] ?? text) : null
 }

@@ -8,11 +8,16 @@ import type { Outcome, TaskState, TaskTable, Token } from '../../simulator/task.
 import { newShell } from '../shared/new-shell.ts'
 import type { CommandLine } from './line.ts'
 
-/** A command that is waiting for a job. If `pid` is 0, it waits for all of its child jobs. */
+/** The `pid` with which a command waits for all of its child jobs. */
+const ALL_CHILDREN = 0
+/** Replaces the PID of a foreground command, which isn't a job. */
+const FOREGROUND_PID = 0
+
+/** A command that is waiting for a job, or for `ALL_CHILDREN`. */
 interface JobWaiter {
   readonly token: Token
   readonly pid: number
-  /** The PID of the job that is waiting, or 0 for a foreground command. */
+  /** The PID of the job that is waiting, or `FOREGROUND_PID`. */
   readonly parent: number
 }
 
@@ -43,7 +48,7 @@ export const listRunningJobs = ({
     const { job, shell } = args[0] as CommandLine
     if (job === undefined) return []
     const { number, parent, startedAt } = job
-    const isDaemon = parent !== 0 && !running.has(parent)
+    const isDaemon = parent !== FOREGROUND_PID && !running.has(parent)
     return [{ pid: id, job: number, parent, isDaemon, command: shell.script.split(' '), startedAt }]
   })
 
@@ -64,13 +69,14 @@ export function buildJobCommandLine(
   }
 }
 
-const jobPidOf = ({ id, args }: TaskState): number => ((args[0] as CommandLine).job === undefined ? 0 : id)
+const jobPidOf = ({ id, args }: TaskState): number =>
+  (args[0] as CommandLine).job === undefined ? FOREGROUND_PID : id
 
 const isWaitSatisfied = ({ pid, parent }: JobWaiter, tasks: TaskTable): boolean =>
-  !listRunningJobs(tasks).some((job) => (pid === 0 ? job.parent === parent : job.pid === pid))
+  !listRunningJobs(tasks).some((job) => (pid === ALL_CHILDREN ? job.parent === parent : job.pid === pid))
 
 const getExitCode = ({ exitCodes }: Jobs, pid: number): number =>
-  pid === 0 ? 0 : (exitCodes.findLast(([jobPid]) => jobPid === pid)?.[1] ?? UNKNOWN_JOB_EXIT_CODE)
+  pid === ALL_CHILDREN ? 0 : (exitCodes.findLast(([jobPid]) => jobPid === pid)?.[1] ?? UNKNOWN_JOB_EXIT_CODE)
 
 export function waitForJob(
   jobs: Jobs,
@@ -80,7 +86,7 @@ export function waitForJob(
   context: Context,
 ): Outcome {
   const task = tasks.running.get(token.task)
-  const waiter: JobWaiter = { token, pid, parent: task === undefined ? 0 : jobPidOf(task) }
+  const waiter: JobWaiter = { token, pid, parent: task === undefined ? FOREGROUND_PID : jobPidOf(task) }
   if (isWaitSatisfied(waiter, tasks)) return { value: getExitCode(jobs, pid) }
   jobs.waiters = [...jobs.waiters, waiter]
   const timeoutMessage: WaitTimeoutMessage = { type: 'wait-timeout', waiting: waiter }

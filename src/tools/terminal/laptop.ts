@@ -30,6 +30,8 @@ import type { AttachedFile } from './line.ts'
 const HOME = '/home/learner'
 /** The directories in which minikube and kubeadm store the cluster CA. */
 const CA_DIRECTORIES = [`${HOME}/.minikube`, '/etc/kubernetes/pki']
+/** The virtual time that a shell command takes. */
+const MICROS_PER_COMMAND = 1_000
 const MEMORY_BYTES = 16_000_000_000
 const DISK: System['disk'] = Object.freeze({ bytes: 500_000_000_000, free: 320_000_000_000 })
 
@@ -176,7 +178,8 @@ export function performProgramEffect(
       return { value: deepFreeze(effect.run(createLaptopSystem(laptop, context, processes, write))) }
     case 'program-work':
     case 'program-sleep': {
-      const delayMicros = effect.effect === 'program-sleep' ? effect.micros : effect.commands * 1_000
+      const delayMicros =
+        effect.effect === 'program-sleep' ? effect.micros : effect.commands * MICROS_PER_COMMAND
       const wakeMessage: WakeMessage = { type: 'program-wakes', token }
       context.timer(delayMicros as Micros, wakeMessage, { continues: true })
       return 'pending'

@@ -172,8 +172,8 @@ export function finishLine(
   const { exitCode, shell, continuesInNewTask, stderr } = result
   if (stderr !== undefined)
     context.trace({ type: 'output', command: commandSeqOf(state, task), stdout: '', stderr })
-  if (!continuesInNewTask) notifyJobExit(runner, state, task, exitCode, context)
   if (continuesInNewTask) return continueInNewTask(runner, state, task, shell, context)
+  notifyJobExit(runner, state, task, exitCode, context)
   if ((task.args[0] as CommandLine).isBackground === true) return cleanUpTask(runner, state, task.id, context)
   const command = commandSeqOf(state, task)
   const waiter = saveShellState(state, task, result)

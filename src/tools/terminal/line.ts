@@ -87,7 +87,8 @@ export function* runLine(line: CommandLine): Task<LineResult> {
   })
   const run = (programs: Programs): Task<LineResult> =>
     user === undefined ? runInShell(line, programs) : runAsUser(user, runInShell(line, programs))
-  return yield* (yield* getLazyCode()).get(LAZY_TOOLS).runOnMachine(machine, run, onConnectionLost)
+  const lazyCode = yield* getLazyCode()
+  return yield* lazyCode.get(LAZY_TOOLS).runOnMachine(machine, run, onConnectionLost)
 }
 
 /** Writes files, creating their parent directories as needed. */

@@ -76,16 +76,19 @@ export function saveShellState({ laptop }: TerminalState, task: TaskState, resul
   const { machine, isIsolated } = task.args[0] as CommandLine
   const login = laptop.logins.at(-1)
   if (isIsolated === true) return null
-  if (machine === undefined) laptop.shell = result.shell
-  else if (login !== undefined) {
-    const isLoggedOut = result.hasExited && login.waiter !== null
-    const updatedLogin: Login = Object.freeze({
-      ...login,
-      shell: result.hasExited ? ROOT_SHELL : result.shell,
-    })
-    laptop.logins = [...laptop.logins.slice(0, -1), ...(isLoggedOut ? [] : [updatedLogin])]
-    if (isLoggedOut) return login.waiter
+  if (machine === undefined) {
+    laptop.shell = result.shell
+    return null
   }
+  if (login === undefined) return null
+  const outerLogins = laptop.logins.slice(0, -1)
+  if (result.hasExited && login.waiter !== null) {
+    laptop.logins = outerLogins
+    return login.waiter
+  }
+  // The console login never ends, so `exit` only resets its shell.
+  const shell = result.hasExited ? ROOT_SHELL : result.shell
+  laptop.logins = [...outerLogins, Object.freeze({ ...login, shell })]
   return null
 }
 

@@ -28,6 +28,9 @@ import { commandSeqOf, killJob, startJob } from './line-lifecycle.ts'
 import { pushLogin, sendRequestFromMachine } from './logins.ts'
 import type { TerminalState } from './terminal-state.ts'
 
+/** The machine name that refers to the user's computer. */
+const LAPTOP = ''
+
 export function performTerminalEffect(
   runner: Runner,
   state: TerminalState,
@@ -107,7 +110,7 @@ export function performTerminalEffect(
 /**
  * Routes a program's request to the simulated web, to a command that is listening on the port, or to the
  * cluster.
- * @param machine the machine on which the program runs, or an empty string for the user's computer
+ * @param machine the machine on which the program runs, or `LAPTOP`
  */
 function routeNetworkRequest(
   runner: Runner,
@@ -124,7 +127,7 @@ function routeNetworkRequest(
   if (request.readsStream !== undefined && findLocalPort(state, machine, request) !== undefined)
     return readProxiedStream(state, request.readsStream, request.timeoutSeconds, token, context)
   if (connectLocally(state, machine, request, token, resolve)) return 'pending'
-  if (machine !== '') return sendRequestFromMachine(state, { machine, request }, token, context)
+  if (machine !== LAPTOP) return sendRequestFromMachine(state, { machine, request }, token, context)
   sendExternalRequest(
     state.networkRequests,
     applyLaptopHosts(state.laptop, request, context.clock),
@@ -147,13 +150,14 @@ function performShellEffect(
   if (effect.effect === 'program-wait')
     return waitForJob(state.laptop.jobs, state.tasks, effect, token, context)
   if (effect.effect === 'program-request')
-    return routeNetworkRequest(runner, state, '', effect.request, token, context)
+    return routeNetworkRequest(runner, state, LAPTOP, effect.request, token, context)
   if (effect.effect === 'program-input')
     return waitForLine(state, effect.prompt, token, commandSeqOf(state, task), context)
+  // `kill` only records its targets. The jobs are terminated after the effect has been performed.
   const exitCodeByKilledPid = new Map<number, number>()
   const processes = {
     running: listRunningJobs(state.tasks),
-    kill: exitCodeByKilledPid.set.bind(exitCodeByKilledPid),
+    kill: (pid: number, exitCode: number) => exitCodeByKilledPid.set(pid, exitCode),
   }
   const outcome = performProgramEffect(
     state.laptop,

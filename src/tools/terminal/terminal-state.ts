@@ -125,7 +125,7 @@ export interface TerminalState {
   /** Maps each running task to the `seq` of the line that shows its output. */
   readonly commands: Record<string, number>
   readonly watches: Record<string, OpenWatch>
-  /** Streams to programs in containers, by id. */
+  /** The streams of running commands, such as `exec`, `logs -f` and `kubectl proxy`, by request ID. */
   readonly connections: Record<string, OpenStream>
   /** Commands that are waiting for input, by task ID. */
   readonly inputs: Record<string, PendingInput>

@@ -71,8 +71,9 @@ export function startMachineCall(
   const systemd = systemdOf(machine)
   if (machine === context.host || !context.activate(systemd, 'systemd', hostName(machine)))
     return { value: 'no-such-machine' }
-  const timeout = micros(MACHINE_TIMEOUT + ('timeoutMicros' in call ? call.timeoutMicros : 0))
-  const id = registerCall(calls, token, call.method === 'Cri' ? null : timeout, context)
+  const callTimeoutMicros = 'timeoutMicros' in call ? call.timeoutMicros : 0
+  const timeout = call.method === 'Cri' ? null : micros(MACHINE_TIMEOUT + callTimeoutMicros)
+  const id = registerCall(calls, token, timeout, context)
   const message: MachineRequestMessage = { type: 'machine', id, call }
   context.send(systemd, message)
   return 'pending'

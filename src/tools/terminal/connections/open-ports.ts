@@ -20,6 +20,7 @@ export function openPorts(state: TerminalState, { ports }: OpenPortsEffect, task
   const portInUse = ports.find((port) => state.ports[port] !== undefined)
   if (portInUse !== undefined) return { value: portInUse }
   const { machine = '' } = task.args[0] as CommandLine
+  // All ports of a command share one entry, so that `acceptConnection` serves them from a single backlog.
   const port: OpenPort = { task: task.id, machine, acceptToken: null, backlog: [] }
   for (const number of ports) state.ports[number] = port
   return { value: 0 }

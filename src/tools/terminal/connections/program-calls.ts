@@ -25,7 +25,8 @@ export function callProgram(
   context: Context,
 ): void {
   if (programCalls === null) {
-    const address = /^[\d[]/.test(request.host) ? request.host : '127.0.0.1'
+    const isIpAddress = /^[\d[]/.test(request.host)
+    const address = isIpAddress ? request.host : '127.0.0.1'
     return sendResponse({ client: from, id }, { kind: 'refused', address }, context)
   }
   programCalls[seq] = { client: from, id }

@@ -130,6 +130,7 @@ export function closeTaskStreams(
   )) {
     if (owner !== task && proxyClient !== task) continue
     delete state.connections[id]
+    // A client of `kubectl proxy` may still be reading when the proxy exits.
     if (readToken !== null && readToken.task !== task) resolve(readToken, CONNECTION_CLOSED)
     const message: CancelMessage = { type: 'cancel', id }
     if (isClosed !== true) context.send(server, message)
@@ -191,6 +192,7 @@ function deliver(state: TerminalState, stream: OpenStream, chunk: StreamChunk, r
     stream.chunks.push(chunk)
     return
   }
+  // `nextChunk` may have waited on several streams, but the task must be resumed only once.
   for (const other of Object.values(state.connections))
     if (other.readToken !== null && other.readToken.task === token.task) other.readToken = null
   // A proxy keeps running, so it would otherwise collect a stream for each request.
