@@ -54,11 +54,42 @@ test.each([
   ['docker run --restart=sometimes nginx', '', "unknown policy 'sometimes'", 125],
   ['docker logs nobody', '', 'No such container: nobody', 1],
   ['docker build .', '', '"build" is not available here', 1],
+  ['docker image prune', '', '"image prune" is not available here; supported: image ls', 1],
+  ['docker container pull nginx', '', '"container pull" is not available here', 1],
+  ['docker image', '', 'a command is missing', 1],
   ['docker container ls -q | wc -l', '0\n', '', 0],
 ])('%s', (line, stdout, stderr, exitCode) => {
   const result = terminalWithDocker().type(line)
   expect(result).toMatchObject({ stdout, exitCode })
   expect(result.stderr).toContain(stderr)
+})
+
+test('docker image ls applies its flags and its repository argument', () => {
+  const terminal = terminalWithDocker()
+  terminal.type('docker image pull nginx:1.28; docker image pull busybox:1.37')
+  expect(terminal.type('docker image ls -q').stdout).toMatch(/^(?:[0-9a-f]{12}\n){2,}$/)
+  expect(terminal.type("docker image ls --format '{{.Tag}}' nginx").stdout).toBe('1.28\n')
+  expect(terminal.type('docker image ls -q nginx:1.27').stdout).toBe('')
+})
+
+test('docker image rm reports that it is unavailable and keeps a container with that name', () => {
+  const terminal = terminalWithDocker()
+  terminal.type(RUN_SHOP)
+  expect(terminal.type('docker image rm -f shop')).toMatchObject({
+    stderr: expect.stringContaining('"image rm" is not available here'),
+    exitCode: 1,
+  })
+  expect(terminal.type("docker ps -a --format '{{.Names}}'").stdout).toBe('shop\n')
+})
+
+test.each([
+  ['all', 'a\nb\n'],
+  ['-1', 'a\nb\n'],
+  ['1', 'b\n'],
+])('docker logs --tail=%s prints %j', (tail, expected) => {
+  const terminal = terminalWithDocker()
+  terminal.type('docker run --name box busybox sh -c "echo a; echo b"')
+  expect(terminal.type(`docker logs --tail=${tail} box`).stdout).toBe(expected)
 })
 
 test('rejects duplicate container names and host ports', () => {

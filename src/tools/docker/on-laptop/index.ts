@@ -9,7 +9,7 @@ import type { FlagSpec, Flags } from '../../shared/flags.ts'
 import { findFirstPositional, flag, parseFlags } from '../../shared/flags.ts'
 import { callDaemon, propagateExitCode, usageError } from './daemon-client.ts'
 import { listContainers, listImages } from './listings.ts'
-import { attachTerminal, followLogs, RUN_FLAGS, run } from './run.ts'
+import { attachTerminal, followLogs, parseTailLines, run, RUN_FLAGS } from './run.ts'
 
 interface Command {
   readonly flags: readonly FlagSpec[]
@@ -81,8 +81,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
       flags: [flag('follow', 'bool', 'f'), flag('tail', 'text', 'n'), flag('timestamps', 'bool', 't')],
       minArgs: 1,
       *action([container = ''], flags) {
-        const tail = flags.number('tail')
-        const options = { tailLines: tail ?? null, timestamps: flags.bool('timestamps') }
+        const options = { tailLines: parseTailLines(flags), timestamps: flags.bool('timestamps') }
         if (flags.bool('follow')) yield* followLogs(container, options)
         else yield* print((yield* callDaemon({ method: 'Logs', container, ...options })).text)
       },
@@ -125,13 +124,9 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
 /** Runs a `docker` command line and returns its exit code. */
 export function* docker(argv: readonly string[]): Task<number> {
   try {
-    const [group = '', subcommand = ''] = argv
-    let commandLine = argv
-    if (group === 'container') commandLine = argv.slice(1)
-    else if (group === 'image') commandLine = toTopLevelCommand(subcommand, argv)
-    const [name = '', ...args] = commandLine
-    const command = COMMANDS.get(name === 'ls' ? 'ps' : name)
-    if (command === undefined) throw usageError(formatUnknownCommand(name))
+    const [name = '', ...args] = toTopLevelCommand(argv)
+    const command = COMMANDS.get(name)
+    if (command === undefined) throw usageError(formatUnknownCommand(name, [...COMMANDS.keys()]))
     const operandIndex = command.runsProgram === true ? findFirstPositional(args, command.flags) : -1
     const dockerArgs = operandIndex < 0 ? args : args.slice(0, operandIndex)
     const { args: positionals, flags } = parseFlags(`docker ${name}`, dockerArgs, command.flags)
@@ -149,11 +144,33 @@ export function* docker(argv: readonly string[]): Task<number> {
   }
 }
 
-/** Converts `docker image …` to the equivalent top-level command. */
-const toTopLevelCommand = (subcommand: string, argv: readonly string[]): readonly string[] =>
-  subcommand === 'ls' ? ['images'] : argv.slice(1)
+/** Maps each simulated management command to its key in `COMMANDS`. */
+const MANAGEMENT_COMMANDS: ReadonlyMap<string, string> = new Map<string, string>([
+  ['image ls', 'images'],
+  ['image list', 'images'],
+  ['image pull', 'pull'],
+  ['container ls', 'ps'],
+  ['container list', 'ps'],
+  ...['ps', 'run', 'start', 'stop', 'kill', 'restart', 'rm', 'logs', 'exec'].map(
+    (name) => [`container ${name}`, name] as const,
+  ),
+])
 
-const formatUnknownCommand = (name: string): string => {
+/**
+ * Converts `docker image …` and `docker container …` to the equivalent top-level command line.
+ * @throws {CommandFailure} if the subcommand isn't simulated
+ */
+function toTopLevelCommand(argv: readonly string[]): readonly string[] {
+  const [group, subcommand, ...args] = argv
+  if (group !== 'image' && group !== 'container') return argv
+  const fullName = subcommand === undefined ? '' : `${group} ${subcommand}`
+  const topLevelName = MANAGEMENT_COMMANDS.get(fullName)
+  if (topLevelName !== undefined) return [topLevelName, ...args]
+  const supported = [...MANAGEMENT_COMMANDS.keys()].filter((name) => name.startsWith(group))
+  throw usageError(formatUnknownCommand(fullName, supported))
+}
+
+const formatUnknownCommand = (name: string, supported: readonly string[]): string => {
   const problem = name === '' ? 'a command is missing' : `"${name}" is not available here`
-  return `${problem}; supported: ${[...COMMANDS.keys()].join(', ')}`
+  return `${problem}; supported: ${supported.join(', ')}`
 }

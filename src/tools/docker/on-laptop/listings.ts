@@ -96,14 +96,19 @@ function formatStatus(
   return state === 'restarting' ? `Restarting ${exitDetails}` : `Exited ${exitDetails}`
 }
 
-export function* listImages(_args: readonly string[], flags: Flags): Task<void> {
+/** Lists all images, or those that match the `REPOSITORY[:TAG]` argument exactly. */
+export function* listImages([reference]: readonly string[], flags: Flags): Task<void> {
   const { images } = yield* callDaemon({ method: 'Images' })
   const shortId = (id: string): string => id.replace('sha256:', '').slice(0, ID_LENGTH)
-  if (flags.bool('quiet')) return yield* print(images.map(({ id }) => `${shortId(id)}\n`).join(''))
-  const rows = images.map(({ name, id, sizeBytes }) => {
+  const allRows = images.map(({ name, id, sizeBytes }) => {
     const colonIndex = name.lastIndexOf(':')
     const repository = name.slice(0, colonIndex).replace(/^docker\.io\/(?:library\/)?/, '')
     return [repository, name.slice(colonIndex + 1), shortId(id), formatHumanSize(sizeBytes)]
   })
+  const rows = allRows.filter(
+    ([repository, tag]) =>
+      reference === undefined || [repository, `${repository}:${tag}`].includes(reference),
+  )
+  if (flags.bool('quiet')) return yield* print(rows.map(([, , id]) => `${id}\n`).join(''))
   yield* print(formatTable(IMAGE_TITLES, rows, flags.text('format')))
 }

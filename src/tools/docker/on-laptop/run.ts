@@ -103,6 +103,12 @@ interface LogOptions {
   readonly timestamps: boolean
 }
 
+/** Returns the line count of `--tail`, or null for the full log, which `all` or a negative number selects. */
+export function parseTailLines(flags: Flags): number | null {
+  const tail = flags.text('tail')
+  return /^\d+$/.test(tail) ? Number(tail) : null
+}
+
 /** Prints the log until the container has ended. Returns its exit code. */
 export function* followLogs(container: string, options: LogOptions): Task<number> {
   const initialLog = yield* callDaemon({ method: 'Logs', container, ...options })

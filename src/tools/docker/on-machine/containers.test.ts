@@ -136,6 +136,15 @@ test('a pushed image runs with its own files and command, regardless of its name
   expect(terminal.type('kubectl get pod unpushed').stdout).toMatch(/ErrImagePull|ImagePullBackOff/)
 })
 
+test.each(['image stop', 'buildx create'])('docker %s is reported as unsupported', (command) => {
+  expect(runOnControlPlane(`docker ${command} web`)).toContain(`\`docker ${command}\`; supported:`)
+})
+
+test('logs --tail all prints the full log', () => {
+  runOnControlPlane('docker run --name two-lines busybox sh -c "echo a; echo b"')
+  expect(runOnControlPlane('docker logs --tail all two-lines')).toBe('a\nb\n')
+})
+
 test('image inspect ignores a container of the same name', () => {
   runOnControlPlane('docker run -d --name busybox busybox sleep 60')
   expect(runOnControlPlane('docker inspect busybox')).toContain('"State"')

@@ -9,6 +9,7 @@ import { CommandFailure } from '../../shared/failure.ts'
 import type { FlagSpec, Flags } from '../../shared/flags.ts'
 import { findFirstPositional, flag, parseFlags } from '../../shared/flags.ts'
 import { NO_DAEMON_MESSAGE } from '../on-laptop/daemon-client.ts'
+import { parseTailLines } from '../on-laptop/run.ts'
 import { LOAD_FLAGS, loadImage, SAVE_FLAGS, saveImage } from './archives.ts'
 import { BUILD_FLAGS, buildImage } from './build.ts'
 import {
@@ -168,16 +169,16 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     action: forEachContainer((name, flags) => destroyContainer(name, flags.bool('force'))),
   },
   logs: {
-    flags: [flag('follow', 'bool', 'f'), flag('tail', 'number', 'n'), flag('timestamps', 'bool', 't')],
+    flags: [flag('follow', 'bool', 'f'), flag('tail', 'text', 'n'), flag('timestamps', 'bool', 't')],
     *action(run, [name = ''], flags) {
       const container = yield* findContainer(name)
       if (flags.bool('follow')) return yield* followLogs(run, container)
-      const tailLines = flags.number('tail')
+      const tailLines = parseTailLines(flags)
       const { text } = yield* callCri({
         method: 'ContainerLog',
         containerId: container.id,
         timestamps: flags.bool('timestamps'),
-        ...(tailLines === undefined ? {} : { tailLines }),
+        ...(tailLines === null ? {} : { tailLines }),
       })
       yield* run.streams.stdout.write(text)
     },
@@ -226,6 +227,9 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
 }
 
+/** The subcommands of `image` that have a short form with the same name. */
+const IMAGE_VERBS = ['build', 'history', 'load', 'pull', 'push', 'save', 'tag']
+
 /**
  * Maps management commands to their short forms, such as `image ls` to `images` and `buildx build` to
  * `build`.
@@ -234,10 +238,13 @@ function normalizeCommand([group = '', verb = '', ...rest]: readonly string[]): 
   if (group === 'image') {
     if (verb === 'inspect') return ['inspect', '--type=image', ...rest]
     if (verb === 'ls' || verb === 'list') return ['images', ...rest]
-    return [verb === 'rm' ? 'rmi' : verb, ...rest]
+    if (verb === 'rm') return ['rmi', ...rest]
+    // Any other verb keeps its group, so that it is reported instead of being applied to a container.
+    return [IMAGE_VERBS.includes(verb) ? verb : `image ${verb}`.trim(), ...rest]
   }
   if (group === 'container') return [verb === 'ls' || verb === 'list' ? 'ps' : verb, ...rest]
-  if (group === 'buildx' || group === 'builder') return verb === 'build' ? ['build', ...rest] : ['version']
+  if (group === 'buildx' || group === 'builder')
+    return [verb === 'build' || verb === 'version' ? verb : `${group} ${verb}`.trim(), ...rest]
   return [group === '--version' || group === '-v' ? 'version' : group, verb, ...rest].filter(
     (arg, index) => index !== 1 || arg !== '',
   )
