@@ -128,7 +128,8 @@ const logs: Command = function* ({ operands: [idPrefix = ''], ...options }, { st
 const exec: Command = function* ({ operands: [idPrefix = '', ...command] }, { streams }) {
   const { id } = findByIdPrefix(yield* listContainers(), idPrefix, 'execing command in container')
   if (command.length === 0) throw new FatalError('execing command in container: no command specified')
-  if (streams.stdin instanceof OpenInput && /^(?:\/bin\/)?(?:ba|a)?sh$/.test(command.join(' ')))
+  const isBareShell = /^(?:\/bin\/)?(?:ba|a)?sh$/.test(command.join(' '))
+  if (streams.stdin instanceof OpenInput && isBareShell)
     throw new FatalError(
       `an interactive shell is not available here: specify a command, as in "crictl exec ${idPrefix} ls /"`,
     )
@@ -254,14 +255,15 @@ const toOptstring = (flags: string): string =>
 
 const GLOBAL_VALUE_FLAG = /^(?:-[rict]|--\w+-endpoint|--config|--timeout)$/
 
-/** The global flags have no effect, but one that selects containerd's socket describes what happens anyway. */
+const CONTAINERD_SOCKET = /run\/containerd\/containerd\.sock$/
+
+/** No global flag has an effect. Selecting containerd's socket needs no warning, as it is always used. */
 const findIgnoredGlobalFlags = (args: readonly string[]): readonly string[] =>
   args
-    .filter(
-      (arg, i) =>
-        arg.startsWith('-') &&
-        !/run\/containerd\/containerd\.sock$/.test(GLOBAL_VALUE_FLAG.test(arg) ? (args[i + 1] ?? '') : arg),
-    )
+    .filter((arg, i) => {
+      const argWithValue = GLOBAL_VALUE_FLAG.test(arg) ? (args[i + 1] ?? '') : arg
+      return arg.startsWith('-') && !CONTAINERD_SOCKET.test(argWithValue)
+    })
     .map((arg) => arg.replace(/=.*/, ''))
 
 export const crictl: LongProgram = function* (run) {
@@ -278,7 +280,8 @@ export const crictl: LongProgram = function* (run) {
     const filtered = removeIgnoredFlags(args.slice(0, optionsEnd), command.flags, VALUE_FLAGS)
     const options = parseOptions(filtered.args, toOptstring(command.flags), LONG_OPTIONS)
     const ignored = [...findIgnoredGlobalFlags(run.args.slice(0, commandIndex)), ...filtered.ignored]
-    if (command.flags.includes(TABLE_FLAGS) && options.get('o') === 'yaml') ignored.push('--output=yaml')
+    const printsTable = command.flags.includes(TABLE_FLAGS)
+    if (printsTable && options.get('o') === 'yaml') ignored.push('--output=yaml')
     if (ignored.length > 0) yield* run.streams.stderr.write(formatIgnoredFlags(ignored))
     const operands = [...options.operands, ...args.slice(optionsEnd)]
     yield* run.streams.stdout.write(yield* command.action({ ...options, operands }, run))

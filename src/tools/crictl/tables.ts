@@ -46,7 +46,8 @@ export function* containerTable(options: Options): Task<string> {
     )
   const matchesState = (container: ContainerStatus): boolean => {
     if (state !== undefined) return STATE_LABELS[container.state].toLowerCase() === state
-    return options.has('a') || options.has('l') || options.has('n') || container.state === 'CONTAINER_RUNNING'
+    const includesStopped = options.has('a') || options.has('l') || options.has('n')
+    return includesStopped || container.state === 'CONTAINER_RUNNING'
   }
   const matches = (yield* listContainers()).filter(
     (container) =>
@@ -104,12 +105,13 @@ const toContainerJson = ({
 
 export function* podTable(options: Options): Task<string> {
   const now = yield* step((system) => system.now)
+  const selectsReady = options.get('s')?.toLowerCase() === 'ready'
   const matches = (yield* listSandboxes()).filter(
     ({ id, metadata, state }) =>
       matchesFilter(metadata.name, options.get('N')) &&
       matchesFilter(metadata.namespace, options.get('S')) &&
       id.startsWith(options.get('i') ?? '') &&
-      (!options.has('s') || (state === 'SANDBOX_READY') === (options.get('s')?.toLowerCase() === 'ready')),
+      (!options.has('s') || (state === 'SANDBOX_READY') === selectsReady),
   )
   const visiblePods = limitToNewest(matches, options)
   if (options.has('q')) return visiblePods.map(({ id }) => `${id}\n`).join('')
