@@ -9,7 +9,7 @@ import type { FlagSpec, Flags } from '../../shared/flags.ts'
 import { findFirstPositional, flag, parseFlags } from '../../shared/flags.ts'
 import { callDaemon, propagateExitCode, usageError } from './daemon-client.ts'
 import { listContainers, listImages } from './listings.ts'
-import { attachTerminal, followLogs, parseTailLines, run, RUN_FLAGS } from './run.ts'
+import { attachTerminal, followLogs, parseTailLines, RUN_FLAGS, run } from './run.ts'
 
 interface Command {
   readonly flags: readonly FlagSpec[]

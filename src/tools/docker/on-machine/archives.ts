@@ -11,7 +11,7 @@ import { CommandFailure } from '../../shared/failure.ts'
 import type { Flags } from '../../shared/flags.ts'
 import { flag } from '../../shared/flags.ts'
 import type { LocalImage } from './store.ts'
-import { addImage, findImage, layerPath, parseLocalImage } from './store.ts'
+import { addImage, EXIT_CANNOT_RUN, findImage, layerPath, parseLocalImage } from './store.ts'
 
 export const SAVE_FLAGS = [
   flag('output', 'text', 'o'),
@@ -60,8 +60,9 @@ function buildMetadataFiles(
 
 export function* saveImage(run: Run, [imageRef = '']: readonly string[], flags: Flags): Task<void> {
   const image = yield* findImage(imageRef)
-  if (image === undefined) throw new CommandFailure(`Error: ${imageRef}: image not known\n`, 125)
+  if (image === undefined) throw new CommandFailure(`Error: ${imageRef}: image not known\n`, EXIT_CANNOT_RUN)
   const format = flags.text('format')
+  const isOci = format.startsWith('oci')
   const metadataFiles = buildMetadataFiles(image, imageRef, format)
   yield* run.run(['rm', '-rf', STAGING_DIR])
   yield* step(({ files }) => {
@@ -70,13 +71,14 @@ export function* saveImage(run: Run, [imageRef = '']: readonly string[], flags: 
       files.write(`${STAGING_DIR}/${name}`, text)
     }
     const layerDir = `${STAGING_DIR}/${image.id}`
-    if (!format.startsWith('oci')) mkdirAll(files, layerDir)
+    if (!isOci) mkdirAll(files, layerDir)
   })
-  const layerTar = `${STAGING_DIR}/${format.startsWith('oci') ? `blobs/sha256/${image.id}.layer` : `${image.id}/layer.tar`}`
+  const layerEntry = isOci ? `blobs/sha256/${image.id}.layer` : `${image.id}/layer.tar`
+  const layerTar = `${STAGING_DIR}/${layerEntry}`
   const hasLayer = yield* step(({ files }) => files.isDirectory(layerPath(image.id)))
   if (hasLayer) yield* run.run(['tar', '-cf', layerTar, '-C', layerPath(image.id), '.'])
   const topLevelNames = [...new Set(Object.keys(metadataFiles).map((name) => name.split('/')[0] ?? ''))]
-  const archiveEntries = format.startsWith('oci') ? topLevelNames : [...topLevelNames, image.id]
+  const archiveEntries = isOci ? topLevelNames : [...topLevelNames, image.id]
   const output = flags.text('output')
   if (output === '') {
     yield* run.run(['tar', '-cf', '-', '-C', STAGING_DIR, ...archiveEntries])
@@ -99,7 +101,8 @@ export function* loadImage(run: Run, flags: Flags): Task<string> {
     input === ''
       ? { text: yield* run.streams.stdin.readAll() }
       : yield* tryReadFile(joinPath(run.directory, input))
-  if ('error' in archive) throw new CommandFailure(`Error: open ${input}: no such file or directory\n`, 125)
+  if ('error' in archive)
+    throw new CommandFailure(`Error: open ${input}: no such file or directory\n`, EXIT_CANNOT_RUN)
   yield* run.run(['rm', '-rf', STAGING_DIR])
   yield* step(({ files }) => {
     mkdirAll(files, STAGING_DIR)
@@ -108,7 +111,10 @@ export function* loadImage(run: Run, flags: Flags): Task<string> {
   const exitCode = yield* run.run(['tar', '-xf', `${STAGING_DIR}.tar`, '-C', STAGING_DIR])
   const image = exitCode === 0 ? yield* readExtractedImage() : null
   if (image === null)
-    throw new CommandFailure(`Error: payload does not match any of the supported image formats\n`, 125)
+    throw new CommandFailure(
+      `Error: payload does not match any of the supported image formats\n`,
+      EXIT_CANNOT_RUN,
+    )
   const layerTars = [`${STAGING_DIR}/${image.id}/layer.tar`, `${STAGING_DIR}/blobs/sha256/${image.id}.layer`]
   const target = layerPath(image.id)
   yield* step(({ files }) => mkdirAll(files, target))
@@ -122,7 +128,9 @@ export function* loadImage(run: Run, flags: Flags): Task<string> {
 function* readExtractedImage(): Task<LocalImage | null> {
   const index = yield* tryReadFile(`${STAGING_DIR}/index.json`)
   const manifest = yield* tryReadFile(`${STAGING_DIR}/manifest.json`)
-  const text = 'text' in index ? index.text : 'text' in manifest ? manifest.text : ''
+  // An OCI archive names its config file in `index.json`, and a Docker archive in `manifest.json`.
+  const metadataFile = 'text' in index ? index : manifest
+  const text = 'text' in metadataFile ? metadataFile.text : ''
   const [, id = ''] = /"(?:digest":"sha256:|Config":")([\da-f]{64})/.exec(text) ?? []
   const config = yield* tryReadFile(`${STAGING_DIR}/${'text' in index ? `blobs/sha256/${id}` : `${id}.json`}`)
   const image = parseLocalImage('text' in config ? parseJson(config.text) : undefined)

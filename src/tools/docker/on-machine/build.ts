@@ -18,7 +18,7 @@ import type { Instruction } from './dockerfile.ts'
 import { expandVariables, parseDockerfile, parseExecForm, parseKeyValuePairs } from './dockerfile.ts'
 import { pullImage } from './pull.ts'
 import type { ImageConfig, LocalImage } from './store.ts'
-import { addImage, findImage, layerPath, newId, normalizeImageName } from './store.ts'
+import { addImage, EXIT_CANNOT_RUN, findImage, layerPath, newId, normalizeImageName } from './store.ts'
 
 export const BUILD_FLAGS = [
   flag('tag', 'list', 't'),
@@ -82,7 +82,7 @@ export function* buildImage(
   const targetStage = state.stages.findLast(
     ({ name }) => flags.text('target') === '' || name === flags.text('target'),
   )
-  if (targetStage === undefined) throw new CommandFailure('Error: no FROM statement found\n', 125)
+  if (targetStage === undefined) throw new CommandFailure('Error: no FROM statement found\n', EXIT_CANNOT_RUN)
   const image: LocalImage = {
     names: flags.list('tag').map(normalizeImageName),
     id: targetStage.id,
@@ -117,7 +117,7 @@ function* readDockerfile({ directory }: Run, context: string, fileFlag: string):
     fileFlag === ''
       ? `no Containerfile or Dockerfile specified or found in context directory, ${context}: no such file or directory`
       : `the specified Containerfile or Dockerfile does not exist, ${paths[0]}: no such file or directory`
-  throw new CommandFailure(`Error: ${problem}\n`, 125)
+  throw new CommandFailure(`Error: ${problem}\n`, EXIT_CANNOT_RUN)
 }
 
 function* executeInstruction(build: BuildState, instruction: Instruction): Task<void> {
@@ -136,7 +136,7 @@ function* executeInstruction(build: BuildState, instruction: Instruction): Task<
   if (stage === undefined)
     throw new CommandFailure(
       `Error: no build stage in current context: ${instruction.name} before FROM\n`,
-      125,
+      EXIT_CANNOT_RUN,
     )
   const { config } = stage
   switch (instruction.name) {
@@ -197,10 +197,11 @@ function* startStage({ stages, run }: BuildState, text: string): Task<BuildStage
   const layer = layerPath(id)
   yield* step(({ files }) => mkdirAll(files, layer))
   const earlierStage = stages.find((stage) => stage.name === from)
-  const localImage = earlierStage ?? (from === 'scratch' ? undefined : yield* findImage(from))
-  const baseImage = localImage ?? (from === 'scratch' ? undefined : yield* pullImage(run, from))
-  if (baseImage !== undefined && (yield* step(({ files }) => files.isDirectory(layerPath(baseImage.id)))))
-    yield* run.run(['cp', '-r', `${layerPath(baseImage.id)}/.`, layer])
+  let baseImage: BuildStage | LocalImage | undefined = earlierStage
+  if (from !== 'scratch') baseImage ??= (yield* findImage(from)) ?? (yield* pullImage(run, from))
+  const baseLayer = baseImage === undefined ? undefined : layerPath(baseImage.id)
+  if (baseLayer !== undefined && (yield* step(({ files }) => files.isDirectory(baseLayer))))
+    yield* run.run(['cp', '-r', `${baseLayer}/.`, layer])
   return {
     name,
     id,
@@ -262,9 +263,10 @@ function* executeCopy(
     if (!exists)
       throw new CommandFailure(
         `Error: building at STEP "${instruction.name} ${instruction.text}": checking on sources under "${context}": copier: stat: "/${source}": no such file or directory\n`,
-        125,
+        EXIT_CANNOT_RUN,
       )
-    const isTargetDirectory = isDirectory || isPattern || paths.length > 2 || /(?:\/|^\.)$/.test(target)
+    const hasMultipleSources = isPattern || paths.length > 2
+    const isTargetDirectory = isDirectory || hasMultipleSources || /(?:\/|^\.)$/.test(target)
     yield* step(({ files }) => mkdirAll(files, isTargetDirectory ? destination : joinPath(destination, '..')))
     yield* run.run(['sh', '-c', `cp -r ${isDirectory ? `${path}/.` : path} ${destination}`])
   }

@@ -22,6 +22,7 @@ import { pullImage } from './pull.ts'
 import type { LocalContainer, LocalImage } from './store.ts'
 import {
   addContainer,
+  EXIT_CANNOT_RUN,
   findContainer,
   findImage,
   layerPath,
@@ -59,7 +60,7 @@ export const RUN_FLAGS = [
 ]
 
 const POLL_INTERVAL = seconds(1)
-const EXIT_CANNOT_RUN = 125
+const EXIT_CONTAINER_RUNNING = 2
 
 /** Makes a CRI call on the local machine. Throws `CommandFailure` if it fails. */
 export function* callCri<M extends CriMethod>(
@@ -109,7 +110,8 @@ function* volumeMounts(
   for (const [index, spec] of specs.entries()) {
     const [source = '', path = source, options = ''] = spec.split(':')
     const volume = `${id}-${index}`
-    if (/^[./~]/.test(source))
+    const isHostPath = /^[./~]/.test(source)
+    if (isHostPath)
       yield* callCri({
         method: 'MountDirectory',
         volume,
@@ -150,7 +152,8 @@ export function* runContainer(
   const { config } = image
   const entrypoint = flags.has('entrypoint') ? flags.text('entrypoint').split(' ') : config.Entrypoint
   // `--entrypoint` also discards the image's default command.
-  const command = args.length > 0 ? args : flags.has('entrypoint') ? [] : (config.Cmd ?? [])
+  const defaultCommand = flags.has('entrypoint') ? [] : (config.Cmd ?? [])
+  const command = args.length > 0 ? args : defaultCommand
   const env = [...config.Env, ...flags.list('env')].map((pair) => {
     const [key = '', ...value] = pair.split('=')
     return { name: key, value: value.join('=') }
@@ -167,6 +170,7 @@ export function* runContainer(
   const { sandboxId } = yield* callCri({ method: 'RunPodSandbox', config: sandboxConfig })
   const mounts = [...(yield* layerMounts(image)), ...(yield* volumeMounts(run, uid, flags.list('volume')))]
   const argv = [...(entrypoint ?? []), ...command]
+  const overridesBaseCommand = entrypoint !== undefined || config.Cmd !== undefined
   const workingDir = flags.text('workdir') || config.WorkingDir
   const { containerId } = yield* callCri({
     method: 'CreateContainer',
@@ -177,8 +181,8 @@ export function* runContainer(
       image: image.base,
       mounts,
       env,
-      ...(entrypoint !== undefined || config.Cmd !== undefined ? { command: argv } : {}),
-      ...(entrypoint === undefined && config.Cmd === undefined && args.length > 0 ? { args } : {}),
+      ...(overridesBaseCommand ? { command: argv } : {}),
+      ...(!overridesBaseCommand && args.length > 0 ? { args } : {}),
       ...(workingDir === '' ? {} : { workingDir }),
       ...(flags.bool('interactive') ? { stdin: true } : {}),
     },
@@ -228,7 +232,7 @@ export function* destroyContainer(nameOrId: string, force: boolean): Task<void> 
   if (status?.state === 'CONTAINER_RUNNING' && !force)
     throw new CommandFailure(
       `Error: cannot remove container ${id} as it is running - running or paused containers cannot be removed without force: container state improper\n`,
-      2,
+      EXIT_CONTAINER_RUNNING,
     )
   if (status?.state === 'CONTAINER_RUNNING')
     yield* callCri({ method: 'StopContainer', containerId: id, timeoutSeconds: 0 })

@@ -32,7 +32,14 @@ import {
 import { pullImage } from './pull.ts'
 import { pushImage } from './push.ts'
 import type { LocalImage } from './store.ts'
-import { addImage, findContainer, findImage, normalizeImageName, removeImage } from './store.ts'
+import {
+  addImage,
+  EXIT_CANNOT_RUN,
+  findContainer,
+  findImage,
+  normalizeImageName,
+  removeImage,
+} from './store.ts'
 
 /** Starts a systemd unit. Returns false if the unit doesn't exist or fails to start. */
 type StartUnit = (name: string) => Task<boolean>
@@ -45,6 +52,7 @@ interface Command {
   readonly action: (run: Run, args: readonly string[], flags: Flags) => Task<unknown>
 }
 
+const DEFAULT_STOP_SECONDS = 10
 const STOP_FLAGS = [flag('time', 'number', 't')]
 const REMOVE_FLAGS = [flag('force', 'bool', 'f'), flag('all', 'bool', 'a'), flag('volumes', 'bool', 'v')]
 
@@ -61,7 +69,7 @@ const forEachContainer = (action: (name: string, flags: Flags) => Task<void>): C
 
 function* requireImage(imageRef: string): Task<LocalImage> {
   const image = yield* findImage(imageRef)
-  if (image === undefined) throw new CommandFailure(`Error: ${imageRef}: image not known\n`, 125)
+  if (image === undefined) throw new CommandFailure(`Error: ${imageRef}: image not known\n`, EXIT_CANNOT_RUN)
   return image
 }
 
@@ -148,7 +156,9 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   ps: { flags: LIST_FLAGS, action: (run, _args, flags) => printContainerTable(run, flags) },
   stop: {
     flags: STOP_FLAGS,
-    action: forEachContainer((name, flags) => stopContainer(name, flags.number('time') ?? 10)),
+    action: forEachContainer((name, flags) =>
+      stopContainer(name, flags.number('time') ?? DEFAULT_STOP_SECONDS),
+    ),
   },
   kill: { flags: [flag('signal', 'text', 's')], action: forEachContainer((name) => stopContainer(name, 0)) },
   start: {
@@ -160,7 +170,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   restart: {
     flags: STOP_FLAGS,
     action: forEachContainer(function* (name, flags) {
-      yield* stopContainer(name, flags.number('time') ?? 10)
+      yield* stopContainer(name, flags.number('time') ?? DEFAULT_STOP_SECONDS)
       yield* callCri({ method: 'StartContainer', containerId: (yield* findContainer(name)).id })
     }),
   },
@@ -245,9 +255,8 @@ function normalizeCommand([group = '', verb = '', ...rest]: readonly string[]): 
   if (group === 'container') return [verb === 'ls' || verb === 'list' ? 'ps' : verb, ...rest]
   if (group === 'buildx' || group === 'builder')
     return [verb === 'build' || verb === 'version' ? verb : `${group} ${verb}`.trim(), ...rest]
-  return [group === '--version' || group === '-v' ? 'version' : group, verb, ...rest].filter(
-    (arg, index) => index !== 1 || arg !== '',
-  )
+  const name = group === '--version' || group === '-v' ? 'version' : group
+  return verb === '' ? [name, ...rest] : [name, verb, ...rest]
 }
 
 /**
@@ -274,7 +283,7 @@ function* runCommand(run: Run, startUnit: StartUnit): Task<number> {
     if (command === undefined)
       throw new CommandFailure(
         `Error: unrecognized command \`${program} ${name}\`; supported: ${Object.keys(COMMANDS).join(', ')}\n`,
-        125,
+        EXIT_CANNOT_RUN,
       )
     if (program === 'docker' && name !== 'version') yield* connectToDaemon(startUnit)
     const operandIndex = command.runsProgram === true ? findFirstPositional(commandArgs, command.flags) : -1

@@ -14,7 +14,7 @@ import { wrapTemplateError } from '../../shared/print/template-error.ts'
 import { formatTable } from '../on-laptop/listings.ts'
 import { listContainerStatuses } from './containers.ts'
 import type { LocalContainer, LocalImage } from './store.ts'
-import { findImage, loadStore, SHORT_ID_LENGTH } from './store.ts'
+import { EXIT_CANNOT_RUN, findImage, loadStore, SHORT_ID_LENGTH } from './store.ts'
 
 export const LIST_FLAGS = [
   flag('all', 'bool', 'a'),
@@ -31,7 +31,8 @@ export const LIST_FLAGS = [
  * default registry. `isLocallyBuilt` corresponds to `LocalImage.isOwn`.
  */
 export function formatImageName(program: string, name: string, isLocallyBuilt: boolean): string {
-  if (program !== 'podman' || /^[^/]+[.:][^/]*\//.test(name)) return name
+  const hasRegistryHost = /^[^/]+[.:][^/]*\//.test(name)
+  if (program !== 'podman' || hasRegistryHost) return name
   return isLocallyBuilt ? `localhost/${name}` : `docker.io/${name.includes('/') ? '' : 'library/'}${name}`
 }
 
@@ -100,12 +101,12 @@ export function* printContainerTable({ name: program, streams }: Run, flags: Fla
   const filters = flags.list('filter').map((filter) => filter.split('='))
   const rows = containers.flatMap((container) => {
     const status = runtimeStatuses.find(({ id }) => id === container.id)
-    const matchesFilters = filters.every(
-      ([key, value = '']) =>
-        (key !== 'name' || container.name.includes(value.replace(/^\^|\$$/g, ''))) &&
-        (key !== 'status' || stateOf(status) === value) &&
-        (key !== 'ancestor' || container.image.startsWith(value)),
-    )
+    const matchesFilters = filters.every(([key, value = '']) => {
+      if (key === 'name') return container.name.includes(value.replace(/^\^|\$$/g, ''))
+      if (key === 'status') return stateOf(status) === value
+      if (key === 'ancestor') return container.image.startsWith(value)
+      return true
+    })
     const isVisible =
       flags.bool('all') || filters.some(([key]) => key === 'status') || stateOf(status) === 'running'
     if (!matchesFilters || !isVisible) return []
@@ -192,7 +193,10 @@ export function* inspect(
           )
     const image = container === undefined ? yield* findImage(name) : undefined
     if (container === undefined && image === undefined)
-      throw new CommandFailure(`Error: no such ${objectType}: ${name}\n`, program === 'podman' ? 125 : 1)
+      throw new CommandFailure(
+        `Error: no such ${objectType}: ${name}\n`,
+        program === 'podman' ? EXIT_CANNOT_RUN : 1,
+      )
     if (container !== undefined) results.push(yield* inspectContainer(container))
     if (image !== undefined) results.push(inspectImage(image, program))
   }

@@ -8,7 +8,7 @@ import type { Task } from '../../../simulator/task.ts'
 import { CommandFailure } from '../../shared/failure.ts'
 import { callMachineOrThrow, LOCAL_MACHINE } from '../../shared/machine-client.ts'
 import type { LocalImage } from './store.ts'
-import { addImage, normalizeImageName } from './store.ts'
+import { addImage, EXIT_CANNOT_RUN, normalizeImageName } from './store.ts'
 
 /** The `PullImage` request requires a sandbox config, but this pull has no Pod. */
 const PLACEHOLDER_SANDBOX: PodSandboxConfig = {
@@ -25,9 +25,8 @@ const PLACEHOLDER_SANDBOX: PodSandboxConfig = {
  */
 export function* pullImage({ name: program, streams }: Run, reference: string): Task<LocalImage> {
   const name = normalizeImageName(reference)
-  const qualifiedName = /^[^/]+[.:][^/]*\//.test(name)
-    ? name
-    : `docker.io/${name.includes('/') ? '' : 'library/'}${name}`
+  const hasRegistryHost = /^[^/]+[.:][^/]*\//.test(name)
+  const qualifiedName = hasRegistryHost ? name : `docker.io/${name.includes('/') ? '' : 'library/'}${name}`
   if (program === 'podman') yield* streams.stderr.write(`Trying to pull ${qualifiedName}...\n`)
   const result = yield* callMachineOrThrow(LOCAL_MACHINE, {
     method: 'Cri',
@@ -36,7 +35,7 @@ export function* pullImage({ name: program, streams }: Run, reference: string): 
   if (!result.ok)
     throw new CommandFailure(
       `Error: unable to copy from source docker://${qualifiedName}: ${result.error.message}\n`,
-      125,
+      EXIT_CANNOT_RUN,
     )
   const { imageRef, sizeBytes } = result.value as { readonly imageRef: string; readonly sizeBytes: number }
   const image: LocalImage = {

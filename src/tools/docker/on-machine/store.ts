@@ -14,6 +14,8 @@ import { getArray, getField, getMap, getNumber, getString } from '../../shared/f
 const STORAGE_DIR = '/var/lib/containers/storage'
 const ID_LENGTH = 64
 export const SHORT_ID_LENGTH = 12
+/** The exit code for an error of `podman` or `docker` itself, as opposed to one of the container. */
+export const EXIT_CANNOT_RUN = 125
 
 /** An image's runtime configuration. The field names come from the OCI image spec. */
 export interface ImageConfig {
@@ -178,7 +180,7 @@ export function* findContainer(nameOrId: string): Task<LocalContainer> {
   if (container === undefined || nameOrId === '')
     throw new CommandFailure(
       `Error: no container with name or ID "${nameOrId}" found: no such container\n`,
-      125,
+      EXIT_CANNOT_RUN,
     )
   return container
 }
