@@ -209,8 +209,8 @@ const ADD_ONS: readonly AddOn[] = [
       ].flatMap((component) => {
         const workload = { name: `argocd-${component}` }
         const image = component === 'redis' ? 'redis:8.2-alpine' : `quay.io/argoproj/argocd:${version}`
-        const [containerPort, servicePort] =
-          component === 'redis' ? [6379, 6379] : [8080, component === 'server' ? 443 : 8080]
+        const containerPort = component === 'redis' ? 6379 : 8080
+        const servicePort = component === 'server' ? 443 : containerPort
         return [
           ...buildWorkload({ kind: 'Deployment', ...workload, image, port: containerPort }),
           buildService(workload.name, servicePort, workload),
