@@ -10,6 +10,8 @@ import { seconds } from '../../simulator/micros.ts'
 import type { Task } from '../../simulator/task.ts'
 import { callMachineOrThrow, LOCAL_MACHINE } from '../shared/machine-client.ts'
 
+export const CLIENT_PORT = 2379
+export const PEER_PORT = 2380
 export const LOCAL_ENDPOINT = '127.0.0.1:2379'
 /** The default of `--command-timeout`. */
 export const COMMAND_TIMEOUT = seconds(5)
@@ -60,7 +62,7 @@ export function* resolveTargets(options: Options): Task<readonly ResolvedEndpoin
   if (!options.has('C')) return yield* resolveEndpoints(options)
   if (!(yield* canReachQuorum(options)))
     throw new EtcdctlError(`failed to fetch endpoints from etcd cluster member list: ${DEADLINE_EXCEEDED}`)
-  return (yield* listMembers()).map((member) => ({ endpoint: memberUrl(member, 2379), member }))
+  return (yield* listMembers()).map((member) => ({ endpoint: memberUrl(member, CLIENT_PORT), member }))
 }
 
 /**

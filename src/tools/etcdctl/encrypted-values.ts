@@ -27,8 +27,8 @@ export function parseEncryptionPrefixes(configuration: string): EncryptionPrefix
   try {
     const [document] = readYaml(configuration)
     for (const group of getArray(document?.value as Json | undefined, 'resources')) {
-      const [provider = 'identity', settings] =
-        Object.entries(getMap(getArray(group, 'providers')[0]))[0] ?? []
+      const firstProvider = getMap(getArray(group, 'providers')[0])
+      const [provider = 'identity', settings] = Object.entries(firstProvider)[0] ?? []
       const name = getString(settings, 'keys', 0, 'name') || getString(settings, 'name')
       const prefix = provider === 'identity' ? null : `k8s:enc:${provider}:v1:${name}:`
       for (const resource of getArray(group, 'resources'))

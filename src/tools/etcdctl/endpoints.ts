@@ -85,6 +85,7 @@ export function* endpointStatus(options: Options): Task<EtcdctlOutput> {
       continue
     }
     statuses.push({ Endpoint: endpoint, Status: status })
+    const percentInUse = Math.floor((status.dbSizeInUse * 100) / Math.max(1, status.dbSize))
     rows.push([
       endpoint,
       memberIdHex(member.name),
@@ -92,7 +93,7 @@ export function* endpointStatus(options: Options): Task<EtcdctlOutput> {
       status.storageVersion,
       formatBytes(status.dbSize),
       formatBytes(status.dbSizeInUse),
-      `${100 - Math.floor((status.dbSizeInUse * 100) / Math.max(1, status.dbSize))}%`,
+      `${100 - percentInUse}%`,
       formatBytes(status.dbSizeQuota),
       String(status.leader === status.header.member_id),
       'false',

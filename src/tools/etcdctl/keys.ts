@@ -49,7 +49,8 @@ export function* get(options: Options): Task<string> {
     .map((kv) => {
       const value = formatStoredValue(kv, encryptionPrefixes, encryptedSinceRevision)
       // With `--keys-only`, etcdctl prints an empty line in place of each value.
-      return options.has('k') ? `${kv.key}\n\n` : `${isValueOnly ? '' : `${kv.key}\n`}${value}\n`
+      if (options.has('k')) return `${kv.key}\n\n`
+      return isValueOnly ? `${value}\n` : `${kv.key}\n${value}\n`
     })
     .join('')
 }

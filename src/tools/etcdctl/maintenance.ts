@@ -5,12 +5,14 @@ import type { Options } from '../../linux/shell/options.ts'
 import { step } from '../../linux/shell/system.ts'
 import type { Task } from '../../simulator/task.ts'
 import {
+  CLIENT_PORT,
   canReachQuorum,
   DEADLINE_EXCEEDED,
   EtcdctlError,
   listMembers,
   memberIdHex,
   memberUrl,
+  PEER_PORT,
   requestMember,
   resolveTargets,
   sendRequest,
@@ -48,8 +50,8 @@ export function* memberList(options: Options): Task<string> {
     const entries = (yield* listMembers()).map((member) => ({
       ID: memberIdNumber(member.name),
       name: member.name,
-      peerURLs: [memberUrl(member, 2380)],
-      clientURLs: [memberUrl(member, 2379)],
+      peerURLs: [memberUrl(member, PEER_PORT)],
+      clientURLs: [memberUrl(member, CLIENT_PORT)],
     }))
     return toJsonLine({ header: { member_id: entries[0]?.ID }, members: entries })
   }
@@ -57,8 +59,8 @@ export function* memberList(options: Options): Task<string> {
     memberIdHex(member.name),
     'started',
     member.name,
-    memberUrl(member, 2380),
-    memberUrl(member, 2379),
+    memberUrl(member, PEER_PORT),
+    memberUrl(member, CLIENT_PORT),
     'false',
   ])
   if (options.get('w') !== 'table') return rows.map((cells) => `${cells.join(', ')}\n`).join('')

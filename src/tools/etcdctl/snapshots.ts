@@ -31,6 +31,9 @@ export interface EtcdctlOutput {
 const formatJsonLogLine = (now: Micros, caller: string, msg: string, fields: object = {}): string =>
   `${JSON.stringify({ level: 'info', ts: formatMicroTime(now), caller, msg, ...fields })}\n`
 
+/** etcd puts a space before the unit, as in `37 kB`. */
+const formatSize = (bytes: number): string => formatHumanSize(bytes).replace(/(?=[kM]B)/, ' ')
+
 export function* save(options: Options, directory: string): Task<EtcdctlOutput> {
   const [, name = ''] = options.operands
   if (name === '') throw new EtcdctlError('snapshot save expects one argument')
@@ -44,7 +47,7 @@ export function* save(options: Options, directory: string): Task<EtcdctlOutput> 
   if (problem !== '')
     throw new EtcdctlError(`could not open ${name}.part (open ${name}.part: ${problem.toLowerCase()})`)
   const endpoint = options.get('E') ?? LOCAL_ENDPOINT
-  const size = formatHumanSize(JSON.stringify(contents).length).replace(/(?=[kM]B)/, ' ')
+  const size = formatSize(JSON.stringify(contents).length)
   const log = yield* step(({ now }) =>
     [
       formatJsonLogLine(now, 'snapshot/v3_snapshot.go:83', 'created temporary db file', {
@@ -78,12 +81,7 @@ function* readSnapshot(
 export function* snapshotStatus(options: Options, directory: string): Task<string> {
   const { text, contents } = yield* readSnapshot(options.operands[1] ?? '', directory)
   const { revision, kvs } = contents
-  const cells = [
-    hashText(text),
-    String(revision),
-    String(kvs.length),
-    formatHumanSize(text.length).replace(/(?=[kM]B)/, ' '),
-  ]
+  const cells = [hashText(text), String(revision), String(kvs.length), formatSize(text.length)]
   const [hash = ''] = cells
   if (options.get('w') === 'json')
     return toJsonLine({
