@@ -220,6 +220,7 @@ class Execution {
   }
 
   private renderRange({ pipe, body, elseBody }: Block, value: GoValue, dot: Dot): LoopControl {
+    // A single variable receives the element. Two variables receive the key and the element.
     const [first, second] = pipe.names
     const stackMark = this.variables.length
     let isEmptyRange = true
@@ -365,7 +366,7 @@ class Execution {
     consumeBudget(this.context.budget, 1)
     const isOr = name === 'or'
     if (!isOr && name !== 'and') return this.evalCall(fn, name, command, args, dot, piped)
-    // `and` and `or` short-circuit.
+    // `or` stops at the first true operand, and `and` at the first false one.
     let value: GoValue
     for (const operand of args) {
       value = this.evalOperand(operand, dot).value ?? undefined
@@ -419,6 +420,7 @@ class Execution {
       throw this.fail(`cannot assign nil to ${name}`)
     const { value } = this.evalOperand(operand, dot)
     if (operand.type !== 'value' || type === 'any') return this.validateType(value, type)
+    // Only literals remain. Like Go's untyped constants, an integer literal can be used as a float.
     if (type === 'float64' && typeof value !== 'string') return toJsNumber(value)
     if (typeName(value) === name) return this.validateType(value, type)
     if (type === 'map' || type === 'time')

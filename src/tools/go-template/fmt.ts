@@ -110,8 +110,9 @@ function formatArg(value: GoValue, directive: Directive, budget: OutputBudget, d
   if (isGoList(value) && verb !== 'v')
     return `[${value.map((item) => formatArg(item, directive, budget, depth + 1)).join(' ')}]`
   if (isGoMap(value) && verb !== 'v') {
-    const members = Object.keys(value).sort()
-    return `map[${members.map((key) => `${formatArg(key, directive, budget, depth + 1)}:${formatArg(value[key], directive, budget, depth + 1)}`).join(' ')}]`
+    const formatMember = (key: string): string =>
+      `${formatArg(key, directive, budget, depth + 1)}:${formatArg(value[key], directive, budget, depth + 1)}`
+    return `map[${Object.keys(value).sort().map(formatMember).join(' ')}]`
   }
   const text = formatVerb(value, directive, budget)
   return text === undefined
@@ -134,9 +135,14 @@ function formatVerb(value: GoValue, directive: Directive, budget: OutputBudget):
   return verb === 's' || verb === 'v' ? formatGoValue(value, budget) : undefined
 }
 
+function getPositiveSign(flags: string): string {
+  if (flags.includes('+')) return '+'
+  return flags.includes(' ') ? ' ' : ''
+}
+
 const applySignFlag = (text: string, value: GoValue, flags: string): string => {
   if (toJsNumber(value) === undefined || text.startsWith('-') || text.startsWith('+')) return text
-  return `${flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : ''}${text}`
+  return `${getPositiveSign(flags)}${text}`
 }
 
 function formatString(value: string, { verb, precision, flags }: Directive): string | undefined {
@@ -160,11 +166,15 @@ function formatInteger(value: bigint, { verb, precision, flags }: Directive): st
   const digits = (value < 0n ? -value : value).toString(base).padStart(precision ?? 0, '0')
   const prefix = flags.includes('#') ? ({ x: '0x', X: '0X', o: '0', b: '0b' }[verb] ?? '') : ''
   const text = `${value < 0n ? '-' : ''}${prefix}${verb === 'X' ? digits.toUpperCase() : digits}`
-  return value < 0n ? text : `${flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : ''}${text}`
+  return value < 0n ? text : `${getPositiveSign(flags)}${text}`
 }
 
+const DEFAULT_DECIMALS = 6
+/** `toFixed` and `toExponential` throw for more digits. */
+const MAX_DECIMALS = 100
+
 function formatFloat(value: number, verb: string, precision: number | undefined): string {
-  const decimals = Math.min(100, precision ?? 6)
+  const decimals = Math.min(MAX_DECIMALS, precision ?? DEFAULT_DECIMALS)
   const lower = verb.toLowerCase()
   if (lower === 'f') return toFixedHalfEven(value, decimals)
   const text =
@@ -177,9 +187,10 @@ function formatFloat(value: number, verb: string, precision: number | undefined)
 /** Like `toFixed`, but rounds ties to even, so 2.25 becomes 2.2. */
 function toFixedHalfEven(value: number, decimals: number): string {
   const text = value.toFixed(decimals)
-  const remainingDigits = value.toFixed(Math.min(100, decimals + 30)).slice(text.length)
+  const remainingDigits = value.toFixed(Math.min(MAX_DECIMALS, decimals + 30)).slice(text.length)
   const isTie = /^\.?50*$/.test(remainingDigits)
   if (!isTie || !/[13579]$/.test(text)) return text
+  // The tie was rounded away from zero to an odd digit. A slightly smaller magnitude rounds to the even one.
   return (value - Math.sign(value) * 0.1 * 10 ** -decimals).toFixed(decimals)
 }
 

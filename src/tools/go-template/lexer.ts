@@ -18,6 +18,10 @@ export interface TemplateSegment {
   readonly pos: number
 }
 
+/**
+ * Matches, in order: a quoted string, raw string, character, number, `:=`, variable, field, dot, identifier,
+ * whitespace, or any other printable ASCII character.
+ */
 const TOKEN =
   /"(?:\\.|[^"\\\n])*"|`[^`]*`|'(?:\\.|[^'\\\n])+'|[+-]?(?:0[xX][\da-fA-F_]+(?:[pP][+-]?\d+)?|0[bBoO][\d_]+|(?:\d[\d_]*\.?[\d_]*|\.\d[\d_]*)(?:[eE][+-]?\d+)?)|:=|\$[\p{L}\p{Nd}_]*|\.[\p{L}_][\p{L}\p{Nd}_]*|\.|[\p{L}_][\p{L}\p{Nd}_]*|\s+|[!-~]/uy
 
@@ -36,7 +40,7 @@ const IDENTIFIER_TERMINATOR = /^(?:[\s.,|:)(]|-?\}\}|$)/
 
 /** Splits a template into literal text and actions. Stops at the first error. */
 export function lex(text: string): readonly TemplateSegment[] {
-  const actions: TemplateSegment[] = []
+  const segments: TemplateSegment[] = []
   let pos = 0
   let trimsAfter = false
   while (pos <= text.length) {
@@ -45,15 +49,15 @@ export function lex(text: string): readonly TemplateSegment[] {
     const trimsBefore = open >= 0 && /^\{\{-\s/.test(text.slice(open, open + 4))
     if (trimsAfter) literalText = literalText.replace(/^[ \t\r\n]+/, '')
     if (trimsBefore) literalText = trimTrailingSpace(literalText)
-    if (literalText !== '') actions.push({ text: literalText, tokens: [], pos })
+    if (literalText !== '') segments.push({ text: literalText, tokens: [], pos })
     if (open < 0) break
     const { tokens, end } = lexAction(text, open, trimsBefore)
     trimsAfter = text.startsWith('-}}', end)
-    if (tokens.length > 0) actions.push({ text: null, tokens, pos: open })
+    if (tokens.length > 0) segments.push({ text: null, tokens, pos: open })
     if (tokens.at(-1)?.problem !== undefined) break
-    pos = end + (trimsAfter ? 3 : 2)
+    pos = end + (trimsAfter ? '-}}' : '}}').length
   }
-  return actions
+  return segments
 }
 
 /**
@@ -88,7 +92,7 @@ interface LexResult {
  * @param open the offset of the opening braces
  */
 function lexAction(text: string, open: number, trimsBefore: boolean): LexResult {
-  let pos = open + (trimsBefore ? 3 : 2)
+  let pos = open + (trimsBefore ? '{{-' : '{{').length
   const comment = trimsBefore ? /\s\/\*/y : /\/\*/y
   comment.lastIndex = pos
   if (comment.test(text)) return lexComment(text, pos)
@@ -98,6 +102,7 @@ function lexAction(text: string, open: number, trimsBefore: boolean): LexResult 
     const token = TOKEN.exec(text)?.[0] ?? ''
     const problem = findLexError(text, pos, token)
     if (problem !== undefined) return { tokens: [...tokens, { text: '', pos, problem }], end: pos }
+    // The last space before `-}}` belongs to the trim marker, so leave it for the loop condition.
     const isTrim = /^\s+$/.test(token) && text.startsWith('-}}', pos + token.length)
     const tokenText = isTrim ? token.slice(0, -1) : token
     if (tokenText !== '') tokens.push({ text: /^\s/.test(tokenText) ? ' ' : tokenText, pos })

@@ -182,6 +182,7 @@ function parseElse(parser: ParserState, type: Block['type']): readonly Node[] {
   const closingTokens = parser.actions[parser.actionIndex]?.tokens
   if (closingTokens === undefined) throw new TemplateError('unexpected EOF')
   if (closingTokens[0]?.text === 'end') return []
+  // In `else if` and `else with`, the keyword follows `else` and a space token.
   const next = closingTokens[2]?.text
   if (next === type && type !== 'range') return [parseBlock(parser, { list: closingTokens, index: 3 }, type)]
   if (closingTokens.length > 1)
@@ -246,13 +247,11 @@ function parsePipe(parser: ParserState, tokens: TokenCursor, pipeContext: string
       throw new TemplateError(`unexpected ${formatToken(next)} in operand`)
   }
   finishCommand()
-  for (const {
-    operands: [first],
-  } of commands.slice(1))
-    if (first !== undefined && ['value', 'dot', 'nil'].includes(first.type))
-      throw new TemplateError(
-        `non executable command in pipeline stage ${commands.findIndex((command) => command.operands[0] === first) + 1}`,
-      )
+  for (const [index, command] of commands.entries()) {
+    const [first] = command.operands
+    if (index > 0 && first !== undefined && ['value', 'dot', 'nil'].includes(first.type))
+      throw new TemplateError(`non executable command in pipeline stage ${index + 1}`)
+  }
   if (!isAssign) parser.variables.push(...names)
   return { type: 'pipe', names, isAssign, commands, pos }
 }
@@ -289,7 +288,8 @@ function parseOperand(parser: ParserState, tokens: TokenCursor, context: string)
   const names: string[] = []
   let pos = receiver.pos
   for (let next = tokens.list[tokens.index]; isField(next); next = tokens.list[++tokens.index]) {
-    if (names.length === (isDotField ? 1 : 0)) pos = next.pos
+    const isSecondElement = names.length === (isDotField ? 1 : 0)
+    if (isSecondElement) pos = next.pos
     names.push(next.text.slice(1))
   }
   if (names.length === 0) return receiver
