@@ -9,6 +9,9 @@ import { formatIgnoredFlags } from '../shared/ignored-flags.ts'
 import { HelmError } from './errors.ts'
 import { findIgnoredFlags } from './ignored-flags.ts'
 
+/** The upper bound of `argCountRange` for a command that takes a list of arguments. */
+export const MAX_ARGS = 100
+
 export interface Invocation {
   readonly args: readonly string[]
   readonly flags: Flags
@@ -110,12 +113,13 @@ function formatHelp({ summary, usage = '', flags = [], subcommands = [] }: Comma
   const commands = subcommands
     .map((subcommand) => `  ${subcommand.name.padEnd(width)}  ${subcommand.summary}\n`)
     .join('')
+  const synopsis = subcommands.length > 0 ? '[command]' : `${usage} [flags]`.trim()
   const options = flags.map(
     ({ name, short, type }) =>
       `  ${short === undefined ? '   ' : `-${short},`} --${name}${type === 'bool' ? '' : ` ${type}`}\n`,
   )
   return [
-    `\n${summary.charAt(0).toUpperCase()}${summary.slice(1)}.\n\nUsage:\n  ${path} ${subcommands.length > 0 ? '[command]' : `${usage} [flags]`.trim()}\n`,
+    `\n${summary.charAt(0).toUpperCase()}${summary.slice(1)}.\n\nUsage:\n  ${path} ${synopsis}\n`,
     commands === '' ? '' : `\nAvailable Commands:\n${commands}`,
     options.length === 0 ? '' : `\nFlags:\n${options.join('')}`,
     subcommands.length === 0

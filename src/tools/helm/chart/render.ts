@@ -33,6 +33,9 @@ export interface RenderResult {
   readonly chart: Chart
 }
 
+/** A partial, such as `_helpers.tpl`, only defines templates and produces no manifest. */
+const isPartial = (path: string): boolean => baseName(path).startsWith('_')
+
 interface Renderable {
   readonly text: string
   readonly dot: GoMap
@@ -77,10 +80,11 @@ function collectTemplates(
   path: string,
   renderables: Map<string, Renderable>,
 ): GoMap {
+  const isRootChart = !path.includes('/')
   const subcharts: GoMap = {}
   const dot: GoMap = {
     ...sharedObjects,
-    Chart: chartObject(chart, !path.includes('/')),
+    Chart: chartObject(chart, isRootChart),
     Files: filesObject(chart.files),
     Values: values,
     Subcharts: subcharts,
@@ -98,7 +102,7 @@ function collectTemplates(
   }
   const isLibrary = chart.metadata.type === 'library'
   for (const { name, text } of chart.templates)
-    if (!isLibrary || baseName(name).startsWith('_'))
+    if (!isLibrary || isPartial(name))
       renderables.set(`${path}/${name}`, { text, dot, basePath: `${path}/templates` })
   return dot
 }
@@ -126,7 +130,7 @@ function renderTemplates(
   const files = new Map<string, string>()
   for (const name of names) {
     const renderable = renderables.get(name)
-    if (renderable === undefined || baseName(name).startsWith('_')) continue
+    if (renderable === undefined || isPartial(name)) continue
     renderable.dot.Template = { Name: name, BasePath: renderable.basePath }
     const text = wrapRenderErrors(formatExecError, () => templates.run(name, renderable.dot, budget))
     files.set(name, text.replaceAll('<no value>', ''))

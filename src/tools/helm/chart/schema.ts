@@ -97,11 +97,9 @@ class SchemaValidator {
       this.visit(value, getField(this.root, ...$ref.split('/').slice(1)) ?? {}, path)
     const types = typeof type === 'string' ? [type] : getArray(schema, 'type').map(String)
     const actualType = typeOf(value)
-    if (
-      types.length > 0 &&
-      !types.includes(actualType) &&
-      !(actualType === 'integer' && types.includes('number'))
-    ) {
+    const hasAllowedType =
+      types.includes(actualType) || (actualType === 'integer' && types.includes('number'))
+    if (types.length > 0 && !hasAllowedType) {
       this.fail(
         path,
         `Invalid type. Expected: ${types.length > 1 ? `[${types.join(',')}]` : types[0]}, given: ${actualType}`,

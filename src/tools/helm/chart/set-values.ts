@@ -40,11 +40,12 @@ function parseTypedValue(text: string): GoValue {
   return isInteger ? BigInt(text) : unescapeValue(text)
 }
 
-function parseKeyPath(key: string, fullKey: string): readonly PathSegment[] {
+function parseKeyPath(key: string): readonly PathSegment[] {
   const segments = splitUnescaped(key, '.').flatMap((part): readonly PathSegment[] => {
+    // Splits `ports[0][1]` into `ports` and `[0][1]`.
     const [, name = '', indices = ''] = /^((?:\\.|[^[\\])*)((?:\[[^\]]*\])*)$/s.exec(part) ?? []
     if (name === '' && indices === '')
-      throw new HelmError(`failed parsing --set data: key ${JSON.stringify(fullKey)} has no value`)
+      throw new HelmError(`failed parsing --set data: key ${JSON.stringify(key)} has no value`)
     const listIndices = [...indices.matchAll(/\[([^\]]*)\]/g)].map(([, index = '']) => {
       if (!/^\d+$/.test(index))
         throw new HelmError(
@@ -104,6 +105,6 @@ export function setValues(
     let value: GoValue
     if (listBody === undefined) value = parseValue(text)
     else value = listBody === '' ? [] : splitUnescaped(listBody, ',').map(parseValue)
-    setAtPath(values, parseKeyPath(key, key), value)
+    setAtPath(values, parseKeyPath(key), value)
   }
 }

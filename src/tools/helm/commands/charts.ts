@@ -22,6 +22,7 @@ import {
   locateChart,
 } from '../chart-lookup.ts'
 import type { Command, Invocation } from '../command.ts'
+import { MAX_ARGS } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { formatTable } from '../output.ts'
 import {
@@ -86,7 +87,7 @@ export const pack: Command = {
   name: 'package',
   summary: 'package a chart directory into a chart archive',
   usage: '[CHART_PATH] [...]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [
     flag('destination', 'text', 'd'),
     flag('version'),
@@ -245,19 +246,18 @@ const createUpdateCommand = (name: string, summary: string): Command => ({
     for (const entry of requirements) {
       const repository = getString(entry, 'repository')
       const localPath = repository.replace(/^file:\/\//, '')
-      const dependencyChart =
-        localPath === repository
-          ? yield* loadDependencyChart(
-              invocation,
-              repository,
-              getString(entry, 'name'),
-              getString(entry, 'version'),
-            )
-          : yield* loadChartAt(joinPath(chartDir, localPath))
+      const isRemote = !repository.startsWith('file://')
+      const dependencyChart = isRemote
+        ? yield* loadDependencyChart(
+            invocation,
+            repository,
+            getString(entry, 'name'),
+            getString(entry, 'version'),
+          )
+        : yield* loadChartAt(joinPath(chartDir, localPath))
       if (dependencyChart === null)
         throw new HelmError(`directory ${joinPath(chartDir, localPath)} not found`)
-      if (localPath === repository)
-        yield* print(`Downloading ${getString(entry, 'name')} from repo ${repository}\n`)
+      if (isRemote) yield* print(`Downloading ${getString(entry, 'name')} from repo ${repository}\n`)
       downloads.push({ requirement: entry, chart: dependencyChart })
     }
     yield* print('Deleting outdated charts\n')

@@ -19,6 +19,7 @@ import { validateAgainstSchema } from '../chart/schema.ts'
 import { coalesceValues } from '../chart/values.ts'
 import { findMissingDependencies } from '../chart-lookup.ts'
 import type { Command } from '../command.ts'
+import { MAX_ARGS } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { formatYamlError, unmarshalYaml } from '../functions/encodings.ts'
 import { parseVersion } from '../functions/semver.ts'
@@ -31,7 +32,7 @@ export const lint: Command = {
   name: 'lint',
   summary: 'check a chart for errors',
   usage: 'PATH',
-  argCountRange: [0, 100],
+  argCountRange: [0, MAX_ARGS],
   flags: [
     ...VALUE_FLAGS,
     ...['strict', 'quiet', 'with-subcharts', 'skip-schema-validation'].map((name) => flag(name, 'bool')),
@@ -118,6 +119,7 @@ function lintValues(files: readonly ChartFile[], userValues: GoMap): readonly Fi
     validateAgainstSchema(rootChart, coalesceValues(rootChart, userValues))
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
+    // Keep only schema errors, without their heading and chart name. `lintChart` reports load errors.
     const [, reason] = /^values don't[^\n]*\n[^\n]*\n(.*)$/s.exec(error.message) ?? []
     return reason === undefined ? [] : [['ERROR', `values.yaml: ${reason}`]]
   }
@@ -170,21 +172,18 @@ function lintObject(file: string, document: string): readonly Finding[] {
   const isDeprecated = DEPRECATED_API_VERSIONS.test(version)
   const problems = isDNS1123Subdomain(name)
   const lacksSelector = KINDS_WITH_SELECTOR.test(kind) && !/matchLabels|matchExpressions/.test(document)
-  return [
-    ...problems.map(
-      (reason): Finding => [
-        'WARNING',
-        `${file}: object name does not conform to Kubernetes naming requirements: ${JSON.stringify(name)}: metadata.name: Invalid value: ${JSON.stringify(name)}: ${reason}`,
-      ],
-    ),
-    ...(lacksSelector
-      ? [
-          [
-            'ERROR',
-            `${file}: a ${kind} must contain matchLabels or matchExpressions, and ${JSON.stringify(name)} does not`,
-          ] satisfies Finding,
-        ]
-      : []),
-    ...(isDeprecated ? [['WARNING', `${file}: ${version} ${kind} is deprecated`] satisfies Finding] : []),
-  ]
+  const quotedName = JSON.stringify(name)
+  const findings = problems.map(
+    (reason): Finding => [
+      'WARNING',
+      `${file}: object name does not conform to Kubernetes naming requirements: ${quotedName}: metadata.name: Invalid value: ${quotedName}: ${reason}`,
+    ],
+  )
+  if (lacksSelector)
+    findings.push([
+      'ERROR',
+      `${file}: a ${kind} must contain matchLabels or matchExpressions, and ${quotedName} does not`,
+    ])
+  if (isDeprecated) findings.push(['WARNING', `${file}: ${version} ${kind} is deprecated`])
+  return findings
 }

@@ -125,6 +125,8 @@ export const status: Command = {
   },
 }
 
+const DEFAULT_MAX_REVISIONS = 256
+
 export const history: Command = {
   name: 'history',
   aliases: ['hist'],
@@ -135,7 +137,8 @@ export const history: Command = {
   *run({ args, flags, namespace }) {
     const revisions = yield* listStoredReleases(namespace, args[0] ?? '')
     if (revisions.length === 0) throw new HelmError(NOT_FOUND)
-    const rows = revisions.slice(-(flags.number('max') ?? 256)).map((release) => ({
+    const maxRevisions = flags.number('max') ?? DEFAULT_MAX_REVISIONS
+    const rows = revisions.slice(-maxRevisions).map((release) => ({
       revision: release.version,
       updated: formatMicroTime(release.lastDeployed),
       status: release.status,

@@ -9,6 +9,7 @@ import { flag } from '../../shared/flags.ts'
 import type { Chart } from '../chart/chart.ts'
 import { locateInstallableChart } from '../chart-lookup.ts'
 import type { Command, Invocation } from '../command.ts'
+import { MAX_ARGS } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { formatStructuredOutput, OUTPUT_FLAG } from '../output.ts'
 import type { ActionOptions, InstallOptions } from '../releases/actions.ts'
@@ -114,14 +115,15 @@ export function* resolveNameAndChart(
     return [defaultName, first]
   }
   const base = baseName(first).replace(/\..*$/, '') || 'chart'
-  return [`${base}-${Math.floor((yield* now()) / 1_000_000) + VIRTUAL_EPOCH_SECONDS}`, first]
+  const unixSeconds = Math.floor((yield* now()) / 1_000_000) + VIRTUAL_EPOCH_SECONDS
+  return [`${base}-${unixSeconds}`, first]
 }
 
 export const install: Command = {
   name: 'install',
   summary: 'install a chart',
   usage: '[NAME] [CHART]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [...CHART_FLAGS, flag('generate-name', 'bool', 'g'), flag('replace', 'bool'), flag('name-template')],
   *run(invocation) {
     yield* withErrorPrefix('INSTALLATION FAILED', runInstall(invocation))
@@ -138,6 +140,7 @@ function* runInstall(invocation: Invocation): Task<void> {
   )
 }
 
+const DEFAULT_MAX_HISTORY = 10
 const REUSE_FLAGS = ['reuse-values', 'reset-values', 'reset-then-reuse-values'] as const
 
 export const upgrade: Command = {
@@ -179,7 +182,7 @@ export const upgrade: Command = {
     const runUpgrade = function* (): Task<void> {
       const release = yield* actions.upgrade(name, chart, values, {
         ...parseActionOptions(invocation),
-        maxHistory: flags.number('history-max') ?? 10,
+        maxHistory: flags.number('history-max') ?? DEFAULT_MAX_HISTORY,
         reuseValues: getReusePolicy(),
       })
       if (['', 'table'].includes(flags.text('output')))
@@ -194,7 +197,7 @@ export const rollback: Command = {
   name: 'rollback',
   summary: 'roll back a release to a previous revision',
   usage: '<RELEASE> [REVISION]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [...ACTION_FLAGS, flag('recreate-pods', 'bool'), flag('history-max', 'number')],
   *run(invocation) {
     const [name = '', revision = '0'] = invocation.args
@@ -214,7 +217,7 @@ export const uninstall: Command = {
   aliases: ['del', 'delete', 'un'],
   summary: 'uninstall a release',
   usage: 'RELEASE_NAME [...]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [...ACTION_FLAGS, flag('keep-history', 'bool'), flag('ignore-not-found', 'bool'), flag('cascade')],
   *run(invocation) {
     const { args, flags } = invocation

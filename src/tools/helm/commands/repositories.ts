@@ -15,6 +15,7 @@ import { chartVersion, loadChartArchive } from '../chart/chart.ts'
 import { satisfiesConstraint } from '../chart/dependencies.ts'
 import { locateChart } from '../chart-lookup.ts'
 import type { Command } from '../command.ts'
+import { MAX_ARGS } from '../command.ts'
 import { HelmError } from '../errors.ts'
 import { unmarshalYaml } from '../functions/encodings.ts'
 import { formatStructuredOutput, formatTable, OUTPUT_FLAG } from '../output.ts'
@@ -79,7 +80,7 @@ const update: Command = {
   aliases: ['up'],
   summary: 'download the latest repository indexes',
   usage: '[REPO1 [REPO2 ...]]',
-  argCountRange: [0, 100],
+  argCountRange: [0, MAX_ARGS],
   *run(invocation) {
     const repositories = yield* loadRepositories(invocation)
     if (repositories.length === 0)
@@ -103,7 +104,7 @@ const remove: Command = {
   aliases: ['rm'],
   summary: 'remove repositories',
   usage: '[REPO1 [REPO2 ...]]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   *run(invocation) {
     let repositories = yield* loadRepositories(invocation)
     if (repositories.length === 0) throw new HelmError('no repositories configured')
@@ -116,6 +117,9 @@ const remove: Command = {
     }
   },
 }
+
+const newestFirst = (a: JsonObject, b: JsonObject): number =>
+  satisfiesConstraint(`>${getString(a, 'version')}`, getString(b, 'version')) ? 1 : -1
 
 /** Generates `index.yaml` for the chart archives in a directory and its immediate subdirectories. */
 const index: Command = {
@@ -145,14 +149,7 @@ const index: Command = {
       const allEntries = [...newEntries, ...(existingEntries.flat() as JsonObject[]).filter(isNotReplaced)]
       const names = [...new Set(allEntries.map((entry) => getString(entry, 'name')))].sort(compareBytewise)
       const entries = Object.fromEntries(
-        names.map((name) => [
-          name,
-          allEntries
-            .filter((entry) => entry.name === name)
-            .sort((a, b) =>
-              satisfiesConstraint(`>${getString(a, 'version')}`, getString(b, 'version')) ? 1 : -1,
-            ),
-        ]),
+        names.map((name) => [name, allEntries.filter((entry) => entry.name === name).sort(newestFirst)]),
       )
       const indexFile: JsonObject = { apiVersion: 'v1', entries, generated: time }
       files.write(
@@ -191,7 +188,7 @@ const searchRepo: Command = {
   name: 'repo',
   summary: 'search the added repositories for a keyword',
   usage: '[keyword]',
-  argCountRange: [0, 100],
+  argCountRange: [0, MAX_ARGS],
   flags: [
     OUTPUT_FLAG,
     flag('versions', 'bool', 'l'),
@@ -253,7 +250,7 @@ export const search: Command = {
       name: 'hub',
       summary: 'search all public charts',
       usage: '[KEYWORD]',
-      argCountRange: [0, 100],
+      argCountRange: [0, MAX_ARGS],
       *run() {
         yield* printError('')
         throw new HelmError(
@@ -269,7 +266,7 @@ export const pull: Command = {
   aliases: ['fetch'],
   summary: 'download a chart and optionally unpack it',
   usage: '[chart URL | repo/chartname] [...]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [
     ...REPOSITORY_FLAGS,
     flag('untar', 'bool'),

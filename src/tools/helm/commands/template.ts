@@ -9,6 +9,7 @@ import type { Manifest } from '../chart/manifests.ts'
 import { formatManifests } from '../chart/manifests.ts'
 import { locateInstallableChart } from '../chart-lookup.ts'
 import type { Command } from '../command.ts'
+import { MAX_ARGS } from '../command.ts'
 import { HelmError, RenderError } from '../errors.ts'
 import { validateReleaseName } from '../release-names.ts'
 import { renderManifests } from '../rendering.ts'
@@ -20,7 +21,7 @@ export const template: Command = {
   name: 'template',
   summary: 'locally render templates',
   usage: '[NAME] [CHART]',
-  argCountRange: [1, 100],
+  argCountRange: [1, MAX_ARGS],
   flags: [
     ...VALUE_FLAGS,
     ...REPOSITORY_FLAGS,

@@ -36,15 +36,16 @@ function isDeepEqual(a: GoValue, b: GoValue, budget: OutputBudget, depth = 0): b
   )
 }
 
+const isStruct = (value: GoValue): boolean => value instanceof GoObject && !(value instanceof GoInt)
+
 /** Returns true for zero values and empty collections. Structs are never empty. */
-const isEmpty = (value: GoValue): boolean =>
-  !(value instanceof GoObject && !(value instanceof GoInt)) && !isTrue(value)
+const isEmpty = (value: GoValue): boolean => !isStruct(value) && !isTrue(value)
 
 const kindName = (value: GoValue): string => {
   if (value === undefined || value === null) return 'invalid'
   if (isGoList(value)) return 'slice'
   if (isGoMap(value)) return 'map'
-  return value instanceof GoObject && !(value instanceof GoInt) ? 'struct' : typeName(value)
+  return isStruct(value) ? 'struct' : typeName(value)
 }
 
 const NIL_POINTER_MESSAGE = 'runtime error: invalid memory address or nil pointer dereference'
@@ -137,9 +138,10 @@ function defineMerge(overwrite: boolean): GoFunction {
   })
 }
 
+/** Implements `dig KEY… DEFAULT MAP`, which follows the keys through nested maps. */
 function dig(args: GoList): GoValue {
   if (args.length < 3) throw new TemplateError('dig needs at least three arguments')
-  const map = args.at(-1)
+  const [defaultValue, map] = args.slice(-2)
   let current: GoValue = map
   for (const key of args.slice(0, -2)) {
     if (!isGoMap(current))
@@ -148,7 +150,7 @@ function dig(args: GoList): GoValue {
       )
     if (typeof key !== 'string')
       throw new TemplateError(`interface conversion: interface {} is ${typeName(key)}, not string`)
-    if (!Object.hasOwn(current, key)) return args.at(-2)
+    if (!Object.hasOwn(current, key)) return defaultValue
     current = current[key]
   }
   return current

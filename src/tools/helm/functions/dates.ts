@@ -92,6 +92,7 @@ export function formatGoTime(layout: string, at: Micros): string {
   return layout.replace(LAYOUT_TOKEN, (part) => {
     const replacement = parts[part]
     if (replacement !== undefined) return replacement
+    // The remaining tokens are fractional seconds: `.000` keeps trailing zeros, and `.999` drops them.
     const digits = fraction.padEnd(part.length - 1, '0').slice(0, part.length - 1)
     if (part.includes('0')) return part.charAt(0) + digits
     const significantDigits = digits.replace(/0+$/, '')
@@ -117,13 +118,16 @@ const LAYOUT_PATTERNS: Readonly<Record<string, string>> = {
   Mon: '[A-Z][a-z]{2}',
 }
 
+const MAX_PARSE_LENGTH = 100
+
 /** Parses a time with a Go layout. Returns undefined if the text doesn't match. */
 function parseGoTime(layout: string, text: string): Micros | undefined {
   const pattern = layout
     .split(/(2006|January|Jan|Monday|Mon|MST|Z07:00|01|02|04|05|15|_2|1|2)/)
     .map((part) => LAYOUT_PATTERNS[part] ?? part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
     .join('')
-  const match = text.length > 100 || layout.length > 100 ? null : new RegExp(`^${pattern}$`).exec(text)
+  if (text.length > MAX_PARSE_LENGTH || layout.length > MAX_PARSE_LENGTH) return undefined
+  const match = new RegExp(`^${pattern}$`).exec(text)
   if (match === null) return undefined
   const { year = '1', month, name = '', day = '1', hour = 0, minute = 0, second = 0 } = match.groups ?? {}
   const monthFromName = MONTHS.findIndex((monthName) => name !== '' && monthName.startsWith(name)) + 1

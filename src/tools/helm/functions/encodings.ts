@@ -84,11 +84,13 @@ function fromJson(text: string): GoValue {
 const defineChecksum = (hash: (bytes: Uint8Array) => Uint8Array): GoFunction =>
   defineFunction(['string'], ([text]) => bytesToHex(hash(textToBytes(text))))
 
+const ADLER_MODULUS = 65_521
+
 function adler32(text: string): string {
   let [a, b] = [1, 0]
   for (const byte of textToBytes(text)) {
-    a = (a + byte) % 65_521
-    b = (b + a) % 65_521
+    a = (a + byte) % ADLER_MODULUS
+    b = (b + a) % ADLER_MODULUS
   }
   return String(b * 65_536 + a)
 }
@@ -120,7 +122,8 @@ function cleanPath(path: string): string {
   const parts: string[] = []
   for (const part of path.split('/')) {
     if (part === '' || part === '.') continue
-    if (part !== '..' || (parts.length === 0 && !isAbsolute) || parts.at(-1) === '..') parts.push(part)
+    const hasNoParentToRemove = (parts.length === 0 && !isAbsolute) || parts.at(-1) === '..'
+    if (part !== '..' || hasNoParentToRemove) parts.push(part)
     else parts.pop()
   }
   return `${isAbsolute ? '/' : ''}${parts.join('/')}` || '.'
@@ -129,7 +132,8 @@ function cleanPath(path: string): string {
 const pathFunctions = {
   Base: (path: string) => {
     const name = path.replace(/(?<!\/)\/+$/, '')
-    return name === '' ? (path === '' ? '.' : '/') : name.slice(name.lastIndexOf('/') + 1)
+    if (name === '') return path === '' ? '.' : '/'
+    return name.slice(name.lastIndexOf('/') + 1)
   },
   Dir: (path: string) => cleanPath(path.slice(0, path.lastIndexOf('/') + 1)),
   Clean: cleanPath,

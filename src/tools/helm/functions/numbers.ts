@@ -69,8 +69,9 @@ function untilStep(
   step: number,
   budget: { remaining: number },
 ): readonly number[] {
-  // The list is empty if `step` is 0 or points away from `stop`.
-  if (step === 0 || stop < start !== step < 0) return []
+  const isDescending = stop < start
+  const stepsDown = step < 0
+  if (step === 0 || isDescending !== stepsDown) return []
   const length = Math.max(0, Math.ceil((stop - start) / step))
   consumeBudget(budget, 16 * length)
   return Array.from({ length }, (_, i) => start + i * step)
@@ -78,7 +79,7 @@ function untilStep(
 
 const asInts = (numbers: readonly number[]): readonly GoInt[] => numbers.map((number) => new GoInt(number))
 
-/** The numbers that the shell's `seq` prints. */
+/** Like the shell's `seq`, takes `END`, `START END` or `START STEP END`. */
 function sequence(params: readonly number[], budget: { remaining: number }): string {
   const [first = 1, second = 1, third] = params
   if (params.length === 0 || params.length > 3) return ''

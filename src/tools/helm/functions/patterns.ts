@@ -189,8 +189,10 @@ function joinUrl(parts: GoMap): string {
   const [scheme, host, path, user] = [part('scheme'), part('host'), part('path'), part('userinfo')]
   const authority = host === '' && user === '' ? '' : `//${user === '' ? '' : `${user}@`}${host}`
   const normalizedPath = authority !== '' && path !== '' && !path.startsWith('/') ? `/${path}` : path
-  const suffix = `${part('query') === '' ? '' : `?${part('query')}`}${part('fragment') === '' ? '' : `#${part('fragment')}`}`
-  return `${scheme === '' ? '' : `${scheme}:`}${part('opaque') || authority + normalizedPath}${suffix}`
+  const query = part('query') === '' ? '' : `?${part('query')}`
+  const fragment = part('fragment') === '' ? '' : `#${part('fragment')}`
+  const schemePrefix = scheme === '' ? '' : `${scheme}:`
+  return `${schemePrefix}${part('opaque') || authority + normalizedPath}${query}${fragment}`
 }
 
 export const PATTERN_FUNCTIONS: Readonly<Record<string, GoFunction>> = {

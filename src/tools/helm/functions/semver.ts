@@ -78,7 +78,10 @@ function parseAndGroup(text: string): readonly Constraint[] | undefined {
 
 /** Increments the component at `index` (0 is the major version) and resets the components after it. */
 const incrementVersion = ({ numbers }: Version, index: number): Version => {
-  const next = numbers.map((number, i) => (i < index ? number : i === index ? number + 1 : 0))
+  const next = numbers.map((number, i) => {
+    if (i < index) return number
+    return i === index ? number + 1 : 0
+  })
   return { numbers: [next[0] ?? 0, next[1] ?? 0, next[2] ?? 0], prerelease: '', build: '', original: '' }
 }
 
@@ -90,6 +93,9 @@ function createConstraint(operator: string, rawVersion: string): Constraint {
   const wildcardIndex = parts.findIndex((part) => /[xX*]/.test(part))
   /** The number of version components that the constraint specifies. */
   const precision = wildcardIndex < 0 ? parts.length : wildcardIndex
+  // A partial version such as `1.2` stands for the range from 1.2.0 up to, but excluding, 1.3.0.
+  const isPartial = precision < 3
+  const lastIndex = precision - 1
   const paddedCore = [...parts.slice(0, precision), '0', '0', '0'].slice(0, 3).join('.')
   const bound = parseVersion(paddedCore + rest.join('')) ?? ZERO_VERSION
   const compareToBound = (version: Version): number => compareVersions(version, bound)
@@ -98,11 +104,11 @@ function createConstraint(operator: string, rawVersion: string): Constraint {
   const matches = (version: Version): boolean => {
     switch (operator) {
       case '!=':
-        return precision < 3
-          ? compareToBound(version) < 0 || !isBelowNext(version, precision - 1)
+        return isPartial
+          ? compareToBound(version) < 0 || !isBelowNext(version, lastIndex)
           : compareToBound(version) !== 0
       case '>':
-        return precision < 3 ? !isBelowNext(version, precision - 1) : compareToBound(version) > 0
+        return isPartial ? !isBelowNext(version, lastIndex) : compareToBound(version) > 0
       case '<':
         return compareToBound(version) < 0
       case '>=':
@@ -110,20 +116,20 @@ function createConstraint(operator: string, rawVersion: string): Constraint {
         return compareToBound(version) >= 0
       case '<=':
       case '=<':
-        return precision < 3 ? isBelowNext(version, precision - 1) : compareToBound(version) <= 0
+        return isPartial ? isBelowNext(version, lastIndex) : compareToBound(version) <= 0
       case '^': {
         const firstNonZero = bound.numbers.findIndex((number) => number > 0)
         return (
           compareToBound(version) >= 0 &&
-          isBelowNext(version, Math.min(firstNonZero < 0 ? 2 : firstNonZero, precision - 1))
+          isBelowNext(version, Math.min(firstNonZero < 0 ? 2 : firstNonZero, lastIndex))
         )
       }
       case '~':
       case '~>':
-        return compareToBound(version) >= 0 && isBelowNext(version, Math.min(1, precision - 1))
+        return compareToBound(version) >= 0 && isBelowNext(version, Math.min(1, lastIndex))
       default:
-        return precision < 3
-          ? compareToBound(version) >= 0 && isBelowNext(version, precision - 1)
+        return isPartial
+          ? compareToBound(version) >= 0 && isBelowNext(version, lastIndex)
           : compareToBound(version) === 0
     }
   }

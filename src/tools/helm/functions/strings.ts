@@ -80,14 +80,16 @@ function wrapText(text: string, width: number, newline: string, wrapLongWords: b
  * `AbbreviateFull` in Masterminds/goutils.
  */
 function abbreviate(offset: number, maxWidth: number, text: string): string {
-  if (maxWidth < 4 || (offset > 0 && maxWidth < 7) || text.length <= maxWidth) return text
-  const start = Math.min(offset, text.length)
-  const isAtEnd = text.length - start < maxWidth - 3
-  const from = isAtEnd ? text.length - (maxWidth - 3) : start
-  if (from <= 4) return `${text.slice(0, maxWidth - 3)}...`
-  return from + maxWidth - 3 < text.length
-    ? `...${text.slice(from, from + maxWidth - 6)}...`
-    : `...${text.slice(text.length - (maxWidth - 3))}`
+  const ellipsisLength = '...'.length
+  const widthWithOneEllipsis = maxWidth - ellipsisLength
+  const widthWithTwoEllipses = maxWidth - 2 * ellipsisLength
+  const isTooNarrow = (offset > 0 ? widthWithTwoEllipses : widthWithOneEllipsis) < 1
+  if (isTooNarrow || text.length <= maxWidth) return text
+  const tailStart = text.length - widthWithOneEllipsis
+  const from = Math.min(offset, tailStart)
+  if (from <= ellipsisLength + 1) return `${text.slice(0, widthWithOneEllipsis)}...`
+  if (from < tailStart) return `...${text.slice(from, from + widthWithTwoEllipses)}...`
+  return `...${text.slice(tailStart)}`
 }
 
 /** Returns a map with the keys `_0`, `_1` and so on. */

@@ -116,8 +116,9 @@ export function* install(name: string, chart: Chart, config: GoMap, options: Ins
   validateReleaseName(name)
   const { namespace, dryRun } = options
   const previous = dryRun === null ? (yield* listStoredReleases(namespace, name)).at(-1) : undefined
-  if (previous !== undefined && !(options.replace && ['uninstalled', 'failed'].includes(previous.status)))
-    throw new HelmError('cannot re-use a name that is still in use')
+  const isNameAvailable =
+    previous === undefined || (options.replace && ['uninstalled', 'failed'].includes(previous.status))
+  if (!isNameAvailable) throw new HelmError('cannot re-use a name that is still in use')
   if (dryRun === null && !options.skipCrds) yield* installCrds(chart, { name, namespace })
   const release = yield* newRelease(name, (previous?.version ?? 0) + 1, chart, config, options, false)
   const resources = yield* withErrorPrefix(
@@ -300,8 +301,8 @@ function mergePreviousValues(
 function* pruneHistory(history: readonly Release[], maxHistory: number): Task<void> {
   if (maxHistory <= 0) return
   const removable = history.filter(({ status }) => status !== 'deployed')
-  for (const release of removable.slice(0, Math.max(0, history.length - maxHistory + 1)))
-    yield* deleteRelease(release)
+  const excessCount = Math.max(0, history.length - maxHistory + 1)
+  for (const release of removable.slice(0, excessCount)) yield* deleteRelease(release)
 }
 
 /** @param version The revision to roll back to, or 0 for the previous revision. */

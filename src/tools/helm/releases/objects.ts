@@ -151,10 +151,11 @@ export function* updateResources(before: readonly Resource[], after: readonly Re
           asJsonObject(existing.object),
         )
       : yield* createObject(resource, resource.object, FIELD_MANAGER_QUERY)
-    if (result !== null && !result.ok)
-      errors.push(
-        `${existing.ok ? `cannot patch "${resource.name}" with kind ${resource.type.kind}` : 'failed to create resource'}: ${statusMessageOf(result.status)}`,
-      )
+    if (result === null || result.ok) continue
+    const errorPrefix = existing.ok
+      ? `cannot patch "${resource.name}" with kind ${resource.type.kind}`
+      : 'failed to create resource'
+    errors.push(`${errorPrefix}: ${statusMessageOf(result.status)}`)
   }
   if (errors.length > 0) throw new HelmError(errors.join(' && '))
   const desiredKeys = new Set(after.map(keyOf))

@@ -11,6 +11,8 @@ import { HelmError } from '../errors.ts'
 import type { Resource } from './objects.ts'
 import { createMultiError } from './objects.ts'
 
+const DEFAULT_TIMEOUT = '5m0s'
+
 const hasCondition = (object: JsonObject, type: string): boolean =>
   getArray(object, 'status', 'conditions').some(
     (condition) => getString(condition, 'type') === type && getString(condition, 'status') === 'True',
@@ -54,7 +56,7 @@ export function* waitUntilReady(
   resources: readonly Resource[],
   { timeout, waitForJobs }: WaitOptions,
 ): Task<void> {
-  const deadline = yield* computeDeadline(timeout, '5m0s')
+  const deadline = yield* computeDeadline(timeout, DEFAULT_TIMEOUT)
   for (const resource of resources) {
     const condition = (object: JsonObject | null): boolean =>
       object !== null && isReady(resource, object, waitForJobs)
@@ -67,7 +69,7 @@ export function* waitUntilReady(
  * @throws {HelmError} if a Job or Pod fails or the timeout expires
  */
 export function* waitUntilCompleted(resources: readonly Resource[], timeout: string): Task<void> {
-  const deadline = yield* computeDeadline(timeout, '5m0s')
+  const deadline = yield* computeDeadline(timeout, DEFAULT_TIMEOUT)
   for (const resource of resources) {
     if (!['Job', 'Pod'].includes(resource.type.kind)) continue
     const isFinished = (object: JsonObject | null): boolean =>
@@ -96,7 +98,7 @@ function getHookOutcome(object: JsonObject): string {
 }
 
 export function* waitUntilDeleted(resources: readonly Resource[], timeout: string): Task<void> {
-  const deadline = yield* computeDeadline(timeout, '5m0s')
+  const deadline = yield* computeDeadline(timeout, DEFAULT_TIMEOUT)
   for (const resource of resources)
     if (!(yield* waitFor(resource, deletedCondition(''), deadline)))
       throw new HelmError('timed out waiting for the condition')
