@@ -29,6 +29,7 @@ function readsStdin(args: readonly string[]): boolean {
     if (Object.hasOwn(OPTION_ARG_COUNTS, arg)) i += OPTION_ARG_COUNTS[arg] ?? 0
     else if (!arg.startsWith('-')) positionalCount++
   }
+  // The first positional argument is the filter, which `-f` replaces. Any others are input files.
   return positionalCount === 1
 }
 

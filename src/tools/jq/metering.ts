@@ -16,6 +16,7 @@ const EMPTY_BLOCK_TYPE = 0x40
 
 const OPCODE = {
   unreachable: 0x00,
+  loop: 0x03,
   if: 0x04,
   end: 0x0b,
   brTable: 0x0e,
@@ -101,8 +102,6 @@ function countOperands(opcode: number): number {
   return opcode >= 0x3f && opcode <= 0x42 ? 1 : 0
 }
 
-const LOOP = 0x03
-
 /** Inserts `fuelCheck` at the start of every loop in a function body. */
 function instrumentBody(body: Uint8Array, fuelCheck: readonly number[]): readonly Uint8Array[] {
   const code = new ByteReader(body)
@@ -113,7 +112,7 @@ function instrumentBody(body: Uint8Array, fuelCheck: readonly number[]): readonl
   while (code.offset < body.length) {
     const opcode = code.readByte()
     skipOperands(code, opcode)
-    if (opcode !== LOOP) continue
+    if (opcode !== OPCODE.loop) continue
     parts.push(body.subarray(from, code.offset), Uint8Array.from(fuelCheck))
     from = code.offset
   }

@@ -26,6 +26,7 @@ const MAX_FUEL = 200_000_000
 /** The fuel charged for each write, because that work happens outside the metered loops. */
 const FUEL_PER_WRITE = 500
 const MAX_MEMORY = 512 * 1024 * 1024
+const EXIT_RUNTIME_ERROR = 5
 const PAGE_SIZE = 65_536
 
 /** WASI error numbers. */
@@ -64,6 +65,7 @@ const wrapExports = ({ E, F, G, I, J, [FUEL_EXPORT]: fuel }: WebAssembly.Exports
 class JqRuntime {
   private readonly call: JqCall
   private instance: JqInstance | null = null
+  /** Indexed by file descriptor: 1 is stdout, and 2 is stderr. */
   private readonly outputChunks: Uint8Array[][] = [[], [], []]
   /** Open files by file descriptor. Descriptor 0 is stdin. */
   private readonly files = new Map<number, { readonly bytes: () => Uint8Array; offset: number }>()
@@ -94,7 +96,7 @@ class JqRuntime {
     } catch (error) {
       if (error instanceof Exit) exitCode = error.code
       else if (error instanceof WebAssembly.RuntimeError || error instanceof RangeError) {
-        exitCode = 5
+        exitCode = EXIT_RUNTIME_ERROR
         errorMessage =
           instance.fuel.value < 0
             ? 'jq: error: the calculation takes too long\n'
@@ -166,7 +168,7 @@ class JqRuntime {
       // `getcwd`: always writes "/".
       q: (pointer = 0, size = 0) => {
         if (size < 2) return -ERRNO.EINVAL
-        new Uint8Array(this.memory.buffer).set([47, 0], pointer)
+        new Uint8Array(this.memory.buffer).set(textToBytes('/\0'), pointer)
         return 2
       },
       f: (_directory, path = 0) => this.open(this.readString(path)),
@@ -189,6 +191,7 @@ class JqRuntime {
     }
   }
 
+  /** Grows the memory to `size` bytes. Returns 1 on success, and 0 if that would exceed the limit. */
   private grow(size: number): number {
     const { memory } = this
     if (size > MAX_MEMORY) return 0

@@ -17,6 +17,9 @@ export type BrokenDownTime = readonly [
   dayOfYear: number,
 ]
 
+/** The index of each field in `BrokenDownTime`. */
+const FIELD = { second: 0, minute: 1, hour: 2, day: 3, month: 4, year: 5, weekday: 6, dayOfYear: 7 } as const
+
 export const toBrokenDownTime = ([
   second = 0,
   minute = 0,
@@ -42,7 +45,9 @@ export function breakDownTime(seconds: number): BrokenDownTime {
 /** Seconds since 1970. A field that is out of range carries over into the next larger one. */
 export function timegm([second, minute, hour, day, month, year]: BrokenDownTime): number {
   const months = year * 12 + month
-  const days = daysFromCivil(1900 + Math.floor(months / 12), (((months % 12) + 12) % 12) + 1, 1) + day - 1
+  const calendarYear = 1900 + Math.floor(months / 12)
+  const monthIndex = ((months % 12) + 12) % 12
+  const days = daysFromCivil(calendarYear, monthIndex + 1, 1) + day - 1
   return days * 86_400 + hour * 3_600 + minute * 60 + second
 }
 
@@ -110,7 +115,7 @@ export function strptime(
       const isMonth = !/a/i.test(specifier)
       const index = consumeName(isMonth ? MONTHS : WEEKDAYS)
       if (index < 0) return null
-      fields[isMonth ? 4 : 6] = index
+      fields[isMonth ? FIELD.month : FIELD.weekday] = index
       continue
     }
     if (specifier === 'Z' || specifier === 'z') {
@@ -131,17 +136,29 @@ export function strptime(
     offset += digits.length
     setField(fields, specifier, Number(digits))
   }
-  if (isAfternoon !== null) fields[2] = ((fields[2] ?? 0) % 12) + (isAfternoon ? 12 : 0)
+  if (isAfternoon !== null) fields[FIELD.hour] = ((fields[FIELD.hour] ?? 0) % 12) + (isAfternoon ? 12 : 0)
   return { time: toBrokenDownTime(fields), length: offset }
 }
 
+/** POSIX reads a two-digit year below this value as 20xx, and any other as 19xx. */
+const CENTURY_PIVOT = 69
+
 function setField(fields: number[], specifier: string, value: number): void {
-  const fieldIndexes: Readonly<Record<string, number>> = { S: 0, M: 1, H: 2, I: 2, d: 3, e: 3, w: 6, u: 6 }
+  const fieldIndexes: Readonly<Record<string, number>> = {
+    S: FIELD.second,
+    M: FIELD.minute,
+    H: FIELD.hour,
+    I: FIELD.hour,
+    d: FIELD.day,
+    e: FIELD.day,
+    w: FIELD.weekday,
+    u: FIELD.weekday,
+  }
   const index = fieldIndexes[specifier]
   if (index !== undefined) fields[index] = specifier === 'u' ? value % 7 : value
-  else if (specifier === 'm') fields[4] = value - 1
-  else if (specifier === 'Y') fields[5] = value - 1900
-  else if (specifier === 'y') fields[5] = value < 69 ? value + 100 : value
-  else if (specifier === 'j') fields[7] = value - 1
+  else if (specifier === 'm') fields[FIELD.month] = value - 1
+  else if (specifier === 'Y') fields[FIELD.year] = value - 1900
+  else if (specifier === 'y') fields[FIELD.year] = value < CENTURY_PIVOT ? value + 100 : value
+  else if (specifier === 'j') fields[FIELD.dayOfYear] = value - 1
   else if (specifier === 's') fields.splice(0, 8, ...breakDownTime(value))
 }
