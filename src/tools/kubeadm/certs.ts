@@ -75,13 +75,13 @@ export function* checkExpiration({ streams }: Run): Task<number> {
     remaining,
     'no',
   ])
+  const certificateTable = formatTable([
+    ['CERTIFICATE', ...EXPIRY_HEADERS, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'],
+    ...(certificates ?? []),
+  ])
+  const caTable = formatTable([['CERTIFICATE AUTHORITY', ...EXPIRY_HEADERS, 'EXTERNALLY MANAGED'], ...caRows])
   yield* streams.stdout.write(
-    `[check-expiration] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n\n${formatTable(
-      [
-        ['CERTIFICATE', ...EXPIRY_HEADERS, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'],
-        ...(certificates ?? []),
-      ],
-    )}\n${formatTable([['CERTIFICATE AUTHORITY', ...EXPIRY_HEADERS, 'EXTERNALLY MANAGED'], ...caRows])}`,
+    `[check-expiration] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n\n${certificateTable}\n${caTable}`,
   )
   return 0
 }

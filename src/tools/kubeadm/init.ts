@@ -149,7 +149,8 @@ export function* join({ args, streams }: Run): Task<number> {
     )
   if (args.some((arg) => /^--control-plane(?:=true)?$/.test(arg))) yield* rejectControlPlaneJoin()
   // Another hash isn't necessarily wrong, because the simulated `openssl` derives a different one from the CA.
-  if ((getFlagValue(args, CA_HASH_FLAG) ?? getCaCertHash()) !== getCaCertHash())
+  const caHash = getFlagValue(args, CA_HASH_FLAG)
+  if (caHash !== undefined && caHash !== getCaCertHash())
     yield* streams.stderr.write(formatIgnoredFlags([CA_HASH_FLAG]))
   const server = `https://${endpoint}`
   const { files } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Installation', role: 'node', server })

@@ -23,6 +23,8 @@ const versionOrdinal = (release: string): number => {
   return major * 1_000_000 + minor * 1_000 + patch
 }
 const minorOrdinal = (release: string): number => Math.floor(versionOrdinal(release) / 1_000)
+/** Returns 35 for `v1.35.2`. */
+const minorNumber = (release: string): number => minorOrdinal(release) % 1_000
 
 const formatTable = (rows: readonly (readonly string[])[]): string =>
   alignTabs(rows.map((cells) => `${cells.join('\t')}\n`).join(''), TABLE_LAYOUT)
@@ -53,20 +55,19 @@ export function* planUpgrade({ streams }: Run, kubeadmVersion: string): Task<num
   ])
   const host = yield* step(({ hostname }) => hostname)
   const headers = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET']
+  const controlPlaneTable = formatTable([
+    headers,
+    ...COMPONENTS.map((name) => [name, host, clusterVersion, target]),
+    ['kube-proxy', '', clusterVersion.slice(1), target],
+    ['CoreDNS', '', 'v1.13.1', 'v1.13.1'],
+    ['etcd', host, `${ETCD_RELEASE}-0`, `${ETCD_RELEASE}-0`],
+  ])
+  const kubeadmNote =
+    versionOrdinal(kubeadmVersion) < versionOrdinal(target)
+      ? `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`
+      : ''
   yield* streams.stdout.write(
-    `\nComponents that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n${formatTable([headers, ...kubelets])}\nUpgrade to the latest version:\n\n${formatTable(
-      [
-        headers,
-        ...COMPONENTS.map((name) => [name, host, clusterVersion, target]),
-        ['kube-proxy', '', clusterVersion.slice(1), target],
-        ['CoreDNS', '', 'v1.13.1', 'v1.13.1'],
-        ['etcd', host, `${ETCD_RELEASE}-0`, `${ETCD_RELEASE}-0`],
-      ],
-    )}\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n\n${
-      versionOrdinal(kubeadmVersion) < versionOrdinal(target)
-        ? `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`
-        : ''
-    }`,
+    `\nComponents that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n${formatTable([headers, ...kubelets])}\nUpgrade to the latest version:\n\n${controlPlaneTable}\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n\n${kubeadmNote}`,
   )
   return 0
 }
@@ -100,7 +101,7 @@ function checkVersionSkew(target: string, clusterVersion: string, kubeadmVersion
     )
   if (targetMinor > kubeadmMinor)
     fatal.push(
-      `Specified version to upgrade to "${target}" is at least one minor release higher than the kubeadm minor release (${targetMinor % 1_000} > ${kubeadmMinor % 1_000}). Such an upgrade is not supported`,
+      `Specified version to upgrade to "${target}" is at least one minor release higher than the kubeadm minor release (${minorNumber(target)} > ${minorNumber(kubeadmVersion)}). Such an upgrade is not supported`,
     )
   else if (versionOrdinal(target) > versionOrdinal(kubeadmVersion))
     skippable.push(
@@ -108,7 +109,7 @@ function checkVersionSkew(target: string, clusterVersion: string, kubeadmVersion
     )
   if (kubeadmMinor > targetMinor)
     skippable.push(
-      `Kubeadm version ${kubeadmVersion} can only be used to upgrade to Kubernetes version 1.${kubeadmMinor % 1_000}`,
+      `Kubeadm version ${kubeadmVersion} can only be used to upgrade to Kubernetes version 1.${minorNumber(kubeadmVersion)}`,
     )
   return { fatal, skippable }
 }
