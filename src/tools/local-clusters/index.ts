@@ -148,11 +148,13 @@ function* printServiceUrls(name: string, args: readonly string[]): Task<void> {
     yield* print('There is no browser in this terminal: request the URL with curl.\n')
 }
 
+const SERVICE_LIST_DELAY_MICROS = 100_000
+
 function* printServices(): Task<void> {
   const listResult = yield* api.list(SERVICES, null)
   if (!listResult.ok) throw apiFailure(listResult.status)
   const address = yield* getFirstNodeAddress()
-  yield* sleep(100_000)
+  yield* sleep(SERVICE_LIST_DELAY_MICROS)
   const rows = listResult.object.items.map(asJsonObject).map((service) => {
     const urls = getNodePortUrls(service, address)
     const ports = getArray(service, 'spec', 'ports').map((port) => getString(port, 'port'))
