@@ -26,6 +26,7 @@ const EXIT_CODE = {
   notFound: 6,
   groupInUse: 8,
   nameInUse: 9,
+  passwordUnchanged: 10,
 } as const
 /** The GID of the `users` group, which is the default primary group with `--no-user-group`. */
 const USERS_GID = 100
@@ -149,11 +150,8 @@ function addUser(call: Call, args: readonly string[]): number {
   if (!options.has('o') && users.some((account) => account.uid === uid))
     return call.fail(`UID ${uid} is not unique`, EXIT_CODE.idInUse)
   const primaryGroup = options.has('g') ? findGroup(groups, options.get('g') ?? '') : undefined
-  if (
-    primaryGroup === undefined &&
-    !options.has('N') &&
-    groups.some((groupEntry) => groupEntry.name === name)
-  )
+  const createsUserGroup = primaryGroup === undefined && !options.has('N')
+  if (createsUserGroup && groups.some((groupEntry) => groupEntry.name === name))
     return call.fail(
       `group ${name} exists - if you want to add this user to that group, use -g.`,
       EXIT_CODE.nameInUse,
@@ -165,8 +163,7 @@ function addUser(call: Call, args: readonly string[]): number {
       )
     : uid
   const gid = primaryGroup?.gid ?? (options.has('N') ? USERS_GID : userGroupId)
-  const newGroups: readonly Group[] =
-    primaryGroup === undefined && !options.has('N') ? [{ name, gid, members: [] }] : []
+  const newGroups: readonly Group[] = createsUserGroup ? [{ name, gid, members: [] }] : []
   const home = options.get('d') ?? `${options.get('b') ?? '/home'}/${name}`
   const user = { name, uid, gid, comment: options.get('c') ?? '', home, shell: options.get('s') ?? '/bin/sh' }
   writeAccounts(
@@ -259,7 +256,8 @@ const usermod: Program = (call) => {
   const shouldBeMember = (group: Group): boolean => {
     const wasMember = group.members.includes(name)
     if (options.has('r')) return wasMember && !isListedGroup(group)
-    return isListedGroup(group) || (wasMember && (options.has('a') || !options.has('G')))
+    const keepsOtherGroups = options.has('a') || !options.has('G')
+    return isListedGroup(group) || (wasMember && keepsOtherGroups)
   }
   writeAccounts(
     call,
@@ -345,11 +343,9 @@ function changeGroupMembers(call: Call, args: readonly string[]): number {
   if (options.has('d') && !group.members.includes(userName ?? ''))
     return call.fail(`user '${userName}' is not a member of '${groupName}'`, EXIT_CODE.badArgument)
   const otherMembers = group.members.filter((member) => member !== userName)
-  const members = options.has('M')
-    ? getListOption(options, 'M')
-    : options.has('a')
-      ? [...otherMembers, userName ?? '']
-      : otherMembers
+  let members: readonly string[] = otherMembers
+  if (options.has('M')) members = getListOption(options, 'M')
+  else if (options.has('a')) members = [...otherMembers, userName ?? '']
   writeAccounts(
     call,
     users,
@@ -409,7 +405,7 @@ const passwd: Program = (call) => {
   if (!skipsPasswordPrompt && call.stdin.trim() === '') {
     call.err +=
       'New password: \npasswd: Authentication token manipulation error\npasswd: password unchanged\n'
-    return 10
+    return EXIT_CODE.passwordUnchanged
   }
   const updatedHash = options.has('d')
     ? ''
@@ -438,8 +434,9 @@ const getent: Program = (call) => {
   }
   for (const key of keys) {
     const matchingLine = lines.find((line) => {
-      const fields = line.split(database === 'hosts' ? /\s+/ : ':')
-      return database === 'hosts' ? fields.includes(key) : fields[0] === key || fields[2] === key
+      if (database === 'hosts') return line.split(/\s+/).includes(key)
+      const [name, , id] = line.split(':')
+      return name === key || id === key
     })
     if (matchingLine === undefined) return 2
     const [address = '', ...names] = matchingLine.split(/\s+/)

@@ -57,8 +57,11 @@ function findDueJobs(table: string, hasUserField: boolean, now: number): readonl
   ])
   return table.split('\n').flatMap((line): Job[] => {
     const [, name, , value = ''] = ENV_ASSIGNMENT.exec(line) ?? []
-    if (name !== undefined) environment.set(name, value)
-    const [schedule = '', rest = ''] = name === undefined ? (splitCrontabLine(line) ?? []) : []
+    if (name !== undefined) {
+      environment.set(name, value)
+      return []
+    }
+    const [schedule = '', rest = ''] = splitCrontabLine(line) ?? []
     const parsed = parseSchedule(schedule)
     if ('error' in parsed || nextScheduleTime(parsed, UTC, now - MINUTE_MICROS) !== now) return []
     return [{ command: hasUserField ? rest.replace(/^\S+\s+/, '') : rest, environment: [...environment] }]
@@ -84,9 +87,8 @@ const cron: LongProgram = function* () {
   const nextMinute = (Math.floor(now / MINUTE_MICROS) + 1) * MINUTE_MICROS
   yield* sleep(micros(nextMinute - now))
   const tables = yield* step(({ files }) => readCrontabs(files))
-  for (const { command, environment } of tables.flatMap(([text, hasUserField]) =>
-    findDueJobs(text, hasUserField, nextMinute),
-  ))
+  const dueJobs = tables.flatMap(([text, hasUserField]) => findDueJobs(text, hasUserField, nextMinute))
+  for (const { command, environment } of dueJobs)
     yield* startProcess({
       // The real cron mails a job's output. The simulation discards it.
       command: ['sh', '-c', `{ ${command.replace(/\\%/g, '%')}\n} >/dev/null 2>&1`],

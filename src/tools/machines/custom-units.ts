@@ -65,6 +65,7 @@ function loadUnit(files: Files, name: string, index: number): SystemdUnit | unde
   const ports = (tryReadFile(files, `${PORTS_DIR}/${toFullUnitName(name)}`)?.match(/\S+/g) ?? []).map(Number)
   const stateFile = files.find(`${STATE_DIR}/${toFullUnitName(name)}`)
   const error = stateFile?.kind === 'file' ? stateFile.text : ''
+  const startedState = error === '' ? 'running' : 'failing'
   const since = stateFile !== undefined && 'at' in stateFile ? stateFile.at : (0 as Micros)
   return {
     name,
@@ -79,7 +80,7 @@ function loadUnit(files: Files, name: string, index: number): SystemdUnit | unde
       .replace(/^[-@:+!]+/, '')
       .split(/\s+/),
     isEnabled: getWantsLinks(text, name).some((link) => files.find(link, false) !== undefined),
-    state: stateFile === undefined ? 'stopped' : error === '' ? 'running' : 'failing',
+    state: stateFile === undefined ? 'stopped' : startedState,
     pid: FIRST_PID + index,
   }
 }
@@ -168,7 +169,10 @@ export const manageCustomUnit = (
       return { output: '', exitCode: 0 }
     }
     const output = getWantsLinks(text, name)
-      .filter((link) => (files.find(link, false) === undefined) === (action === 'enable'))
+      .filter((link) => {
+        const exists = files.find(link, false) !== undefined
+        return action === 'enable' ? !exists : exists
+      })
       .map((link) => {
         if (action === 'disable') {
           files.remove(link)

@@ -91,15 +91,13 @@ const tryReadFile = (files: Files, path: string): string | undefined => {
   return entry?.kind === 'file' ? entry.text : undefined
 }
 
+type SysctlOutputMode = 'names' | 'values' | 'nothing' | null
+
 /**
  * Sets a kernel parameter if `expression` is `name=value`, and prints it according to `outputMode`, where
  * null prints `name = value`. Prints an error and returns false if the parameter doesn't exist.
  */
-function readOrWriteSysctl(
-  call: Call,
-  expression: string,
-  outputMode: 'names' | 'values' | 'nothing' | null,
-): boolean {
+function readOrWriteSysctl(call: Call, expression: string, outputMode: SysctlOutputMode): boolean {
   const [, name = '', value] = /^\s*-?\s*([^=]*?)\s*(?:=\s*(.*?)\s*)?$/s.exec(expression) ?? []
   const path = toSysctlPath(name)
   const { files } = call.system
@@ -155,13 +153,10 @@ const sysctl: Program = (call) => {
     system: 'S',
   })
   const { files } = call.system
-  const outputMode = options.has('q')
-    ? 'nothing'
-    : options.has('n')
-      ? 'values'
-      : options.has('N')
-        ? 'names'
-        : null
+  let outputMode: SysctlOutputMode = null
+  if (options.has('q')) outputMode = 'nothing'
+  else if (options.has('n')) outputMode = 'values'
+  else if (options.has('N')) outputMode = 'names'
   if (options.has('S')) {
     for (const path of listSysctlConfFiles(files)) {
       if (outputMode === null) call.out += `* Applying ${path} ...\n`

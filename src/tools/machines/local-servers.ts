@@ -26,8 +26,9 @@ export function handleLocalRequest(
   // The node's network stack handles requests to these two services, as it does for remote clients.
   if (unit.name === 'kubelet' || unit.name === 'kube-proxy') return null
   if (unit.state !== 'running') return { kind: 'refused', address: host }
+  if (protocol !== 'http') return { kind: 'answered', status: 0, headers: {}, body: '', address: host }
   const isHealthCheck = /^\/(?:healthz|livez|readyz)\/?(?:\?|$)/.test(path)
-  const [status, body] = protocol !== 'http' ? [0, ''] : isHealthCheck ? [200, 'ok'] : [401, 'Unauthorized\n']
+  const [status, body] = isHealthCheck ? [200, 'ok'] : [401, 'Unauthorized\n']
   return { kind: 'answered', status, headers: {}, body, address: host }
 }
 
@@ -53,9 +54,9 @@ function* listTcpSockets(): Task<readonly ListeningSocket[]> {
     ...unit,
     name: baseName(unit.command[0] ?? ''),
   }))
-  return [...[...units, ...customUnits].filter(({ state }) => state === 'running'), ...components].flatMap(
-    ({ name, pid, ports }) =>
-      [...new Set(ports)].map((port) => ({ name, pid, port: Math.abs(port), isLoopback: port < 0 })),
+  const runningUnits = [...units, ...customUnits].filter(({ state }) => state === 'running')
+  return [...runningUnits, ...components].flatMap(({ name, pid, ports }) =>
+    [...new Set(ports)].map((port) => ({ name, pid, port: Math.abs(port), isLoopback: port < 0 })),
   )
 }
 
@@ -85,7 +86,8 @@ const ss: LongProgram = function* ({ args, streams }) {
     (localAddress) =>
       `${showsBothProtocols ? 'udp   ' : ''}UNCONN 0      0     ${localAddress.padStart(21)} ${'0.0.0.0:*'.padStart(17)} \n`,
   )
-  const visibleRows = showsBothProtocols ? [...udpRows, ...tcpRows] : options.has('u') ? udpRows : tcpRows
+  const singleProtocolRows = options.has('u') ? udpRows : tcpRows
+  const visibleRows = showsBothProtocols ? [...udpRows, ...tcpRows] : singleProtocolRows
   yield* streams.stdout.write(header + visibleRows.join(''))
   return 0
 }
@@ -105,7 +107,9 @@ const netstat: LongProgram = function* ({ args, streams }) {
   const [hasTcp, hasUdp] = [/^-\w*t|^--tcp/, /^-\w*u|^--udp/].map((flag) =>
     args.some((arg) => flag.test(arg)),
   )
-  const visibleRows = hasTcp === hasUdp ? [...tcpRows, ...udpRows] : hasUdp ? udpRows : tcpRows
+  const showsBothProtocols = hasTcp === hasUdp
+  const singleProtocolRows = hasUdp ? udpRows : tcpRows
+  const visibleRows = showsBothProtocols ? [...tcpRows, ...udpRows] : singleProtocolRows
   yield* streams.stdout.write(header + visibleRows.join(''))
   return 0
 }

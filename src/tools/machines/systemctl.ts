@@ -19,6 +19,8 @@ import { findUnitFile, listCustomUnits, manageCustomUnit, toFullUnitName } from 
 const EXIT_NO_SUCH_UNIT = 4
 const EXIT_NOT_INSTALLED = 5
 const EXIT_NOT_RUNNING = 3
+/** The number of journal lines that `systemctl status` and `journalctl -f` print by default. */
+const RECENT_LINE_COUNT = 10
 
 const stripServiceSuffix = (unitArg: string): string => unitArg.replace(/\.service$/, '')
 
@@ -210,7 +212,7 @@ function* formatUnitStatus(unit: SystemdUnit, hostname: string): Task<string> {
     `     Active: ${ACTIVE_STATE_LABELS[state]} since ${strftime('%a %Y-%m-%d %H:%M:%S UTC', since)}; ${formatTimespan(now - since)} ago`,
     ...processLines,
     '',
-    ...entries.slice(-10).map((entry) => formatJournalLine(entry, hostname)),
+    ...entries.slice(-RECENT_LINE_COUNT).map((entry) => formatJournalLine(entry, hostname)),
     '',
   ].join('\n')
 }
@@ -290,23 +292,25 @@ const journalctl: LongProgram = function* (run) {
   const read = function* (): Task<readonly JournalEntry[]> {
     const entries = yield* readJournal(unit)
     const sourceFilter = options.has('k') ? 'kernel' : options.get('t')
-    return entries.filter(({ source }) => (sourceFilter ?? source) === source)
+    return entries.filter(({ source }) => sourceFilter === undefined || source === sourceFilter)
   }
   const print = (entries: readonly JournalEntry[]): Task<void> =>
     run.streams.stdout.write(entries.map((entry) => `${formatJournalLine(entry, hostname)}\n`).join(''))
   const initialEntries = yield* read()
   const shouldFollow = options.has('f')
-  const maxLines = options.has('n') ? Number(options.get('n')) : shouldFollow ? 10 : initialEntries.length
+  const defaultMaxLines = shouldFollow ? RECENT_LINE_COUNT : initialEntries.length
+  const maxLines = options.has('n') ? Number(options.get('n')) : defaultMaxLines
   const visibleEntries = maxLines === 0 ? [] : initialEntries.slice(-maxLines)
   if (visibleEntries.length === 0 && !shouldFollow) yield* run.streams.stdout.write('-- No entries --\n')
   yield* print(options.has('r') ? visibleEntries.toReversed() : visibleEntries)
-  for (let lastEntryAt = initialEntries.at(-1)?.at ?? 0; shouldFollow; ) {
+  if (!shouldFollow) return 0
+  let lastEntryAt = initialEntries.at(-1)?.at ?? 0
+  for (;;) {
     yield* sleep(FOLLOW_POLL_MICROS)
     const newEntries = (yield* read()).filter(({ at }) => at > lastEntryAt)
     lastEntryAt = newEntries.at(-1)?.at ?? lastEntryAt
     yield* print(newEntries)
   }
-  return 0
 }
 
 export const SYSTEMD_PROGRAMS: Readonly<Record<string, LongProgram>> = {
