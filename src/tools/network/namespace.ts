@@ -56,6 +56,7 @@ const createEmptyTables = (
   conntrack: [],
 })
 
+/** Puts the default route first. Zero padding makes the other destinations sort numerically. */
 const sortKey = ({ destination }: Route): string =>
   destination === 'default' ? '' : destination.replace(/\d+/g, (number) => number.padStart(3, '0'))
 

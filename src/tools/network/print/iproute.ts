@@ -22,7 +22,10 @@ const joinFields = (...fields: readonly (string | false | undefined)[]): string 
  */
 export function getCidrParts(cidr: string): { address: string; mask: string; broadcast: string } {
   const [address = '', prefix = '32'] = cidr.split('/')
-  const hostBits = [0, 1, 2, 3].map((i) => 255 >> Math.max(0, Math.min(8, Number(prefix) - 8 * i)))
+  const hostBits = [0, 1, 2, 3].map((i) => {
+    const prefixBitsInOctet = Math.max(0, Math.min(8, Number(prefix) - 8 * i))
+    return 255 >> prefixBitsInOctet
+  })
   return {
     address,
     mask: hostBits.map((bits) => 255 - bits).join('.'),

@@ -43,12 +43,11 @@ export function parseOptionsStrict(
 ): Options {
   const options = parseOptions(args, shortOptions, longOptions)
   const { unknown, error } = options
-  if (unknown !== '')
-    throw unsupportedError(
-      name,
-      unknown.replace(/^(?!-)/, '-'),
-      shortOptions.replace(/(\w):?/g, ' -$1').trim(),
-    )
+  if (unknown !== '') {
+    const unknownFlag = unknown.startsWith('-') ? unknown : `-${unknown}`
+    const supportedFlags = shortOptions.replace(/(\w):?/g, ' -$1').trim()
+    throw unsupportedError(name, unknownFlag, supportedFlags)
+  }
   if (error !== '') throw new NetworkToolError(`${name}: ${error}`)
   return options
 }

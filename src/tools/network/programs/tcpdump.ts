@@ -37,6 +37,7 @@ const listCaptureDevices = ({ devices }: NetworkNamespace): string[] => [
   'lo',
 ]
 
+/** @param requestedDevice a device name, or its 1-based number in the output of `tcpdump -D` */
 function chooseDevice(namespace: NetworkNamespace, requestedDevice = '1'): string {
   const deviceName = listCaptureDevices(namespace).find(
     (name, i) => requestedDevice === name || requestedDevice === String(i + 1),
@@ -117,7 +118,8 @@ export const tcpdump: NetworkTool = function* (call) {
       joinRows(listCaptureDevices(namespace).map((name, i) => `${i + 1}.${name} [Up, Running]`)),
     )
   const limit = Math.floor(Number(options.get('c') ?? Number.POSITIVE_INFINITY))
-  if (!(limit > 0)) throw new NetworkToolError(`tcpdump: invalid packet count ${options.get('c')}`)
+  if (Number.isNaN(limit) || limit <= 0)
+    throw new NetworkToolError(`tcpdump: invalid packet count ${options.get('c')}`)
   const device = chooseDevice(namespace, options.get('i'))
   const formatPackets = createPacketFormatter(namespace, device, options)
   const { next } = yield* nextBatch(null)

@@ -24,7 +24,8 @@ import {
 
 /** Linux stores a probability as a fraction of 2^31, so one third is printed as 0.33333333349. */
 function probabilityMatch(endpointCount: number): Match {
-  const text = (Math.round(Number((1 / endpointCount).toFixed(10)) * 2 ** 31) / 2 ** 31).toFixed(11)
+  const requestedProbability = Number((1 / endpointCount).toFixed(10))
+  const text = (Math.round(requestedProbability * 2 ** 31) / 2 ** 31).toFixed(11)
   return match(
     `-m statistic --mode random --probability ${text}`,
     `statistic mode random probability ${text}`,
@@ -155,7 +156,8 @@ const buildEntryMatch = (server: VirtualServer): Omit<Rule, 'chain' | 'target'> 
 
 function buildClusterIpRules(server: VirtualServer): Rule[] {
   if (server.realServers.length === 0) return []
-  const chain = getServiceChainName(server.everywhere === undefined ? 'SVC' : 'SVL', server)
+  const hasLocalPolicy = server.everywhere !== undefined
+  const chain = getServiceChainName(hasLocalPolicy ? 'SVL' : 'SVC', server)
   return [
     { ...buildEntryMatch(server), chain: 'KUBE-SERVICES', target: chain },
     { ...buildEntryMatch(server), chain, source: `!${CLUSTER_CIDR}`, target: MARK_MASQ_CHAIN },
@@ -172,8 +174,9 @@ function buildNatRules(servers: readonly VirtualServer[]): Rule[] {
   if (clusterIpServer === undefined) return []
   const allEndpoints = clusterIpServer.everywhere ?? clusterIpServer.realServers
   if (allEndpoints.length === 0) return []
-  const clusterEndpoints =
-    clusterIpServer.everywhere === undefined || firstExternalServer !== undefined ? allEndpoints : []
+  // The `EXT` chain jumps to the `SVC` chain even with the Local traffic policy.
+  const usesClusterPolicyChain = clusterIpServer.everywhere === undefined || firstExternalServer !== undefined
+  const clusterEndpoints = usesClusterPolicyChain ? allEndpoints : []
   const localEndpoints = servers.find(({ everywhere }) => everywhere !== undefined)?.realServers ?? []
   const endpoints = new Map(
     [...clusterEndpoints, ...localEndpoints].map((backend) => [addressAndPortOf(backend), backend]),
