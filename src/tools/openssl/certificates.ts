@@ -34,6 +34,7 @@ import {
   writeOutput,
 } from './options.ts'
 
+const DEFAULT_VALIDITY_DAYS = 30
 const DAY_MICROS = 86_400_000_000
 
 /**
@@ -108,7 +109,7 @@ function signCertificate(
   const notBefore = parseGeneralizedTime(options.get('not_before')) ?? now
   const notAfter =
     parseGeneralizedTime(options.get('not_after')) ??
-    now + (Number(options.get('days') ?? 30) || 0) * DAY_MICROS
+    now + (Number(options.get('days') ?? DEFAULT_VALIDITY_DAYS) || 0) * DAY_MICROS
   const digits = serial.length % 2 === 1 ? `0${serial}` : serial
   return encodeCertificate({
     ...csr,
@@ -123,11 +124,8 @@ function signCertificate(
 export function runX509(call: Call, options: OpensslOptions): number {
   if (!options.has('req')) return printCertificateOrRequest(call, options, 'Certificate', parseCertificate)
   const csrPem = readOptionFile(call, options, 'in')
-  const key = readOptionFile(
-    call,
-    options,
-    options.has('CAkey') ? 'CAkey' : options.has('key') ? 'key' : 'signkey',
-  )
+  const keyOption = ['CAkey', 'key'].find((name) => options.has(name)) ?? 'signkey'
+  const key = readOptionFile(call, options, keyOption)
   const caPem = options.has('CA') ? readOptionFile(call, options, 'CA') : ''
   const extensionConfig = options.has('extfile') ? readOptionFile(call, options, 'extfile') : ''
   if (csrPem === null || key === null || caPem === null || extensionConfig === null) return 1
@@ -216,14 +214,12 @@ export const formatModulus = (publicKey: readonly number[]): string =>
 function formatExtensions({ altNames, isCA }: Extensions, level: number, filter?: string): string {
   const indent = ' '.repeat(4 * level)
   const isSelected = (name: string): boolean => filter === undefined || filter.includes(name)
-  return (
-    (isCA === undefined || !isSelected('basicConstraints')
-      ? ''
-      : `${indent}X509v3 Basic Constraints: critical\n${indent}    CA:${isCA ? 'TRUE' : 'FALSE'}\n`) +
-    (altNames.length === 0 || !isSelected('subjectAltName')
-      ? ''
-      : `${indent}X509v3 Subject Alternative Name: \n${indent}    ${altNames.join(', ')}\n`)
-  )
+  let text = ''
+  if (isCA !== undefined && isSelected('basicConstraints'))
+    text += `${indent}X509v3 Basic Constraints: critical\n${indent}    CA:${isCA ? 'TRUE' : 'FALSE'}\n`
+  if (altNames.length > 0 && isSelected('subjectAltName'))
+    text += `${indent}X509v3 Subject Alternative Name: \n${indent}    ${altNames.join(', ')}\n`
+  return text
 }
 
 /**

@@ -39,10 +39,11 @@ function runDgst(call: Call, args: readonly string[]): number {
   const paths = args.filter((arg) => !/^-|^(?:sha\d+|md5)$/.test(arg))
   for (const name of paths.length === 0 ? ['-'] : paths) {
     const text = call.readFile(name)
-    const sum = text === null ? '' : computeHexDigest(algorithm, text)
     if (text === null) return 1
+    const sum = computeHexDigest(algorithm, text)
     if (sum === undefined) return call.fail(`Unknown option or message digest: ${algorithm}`)
-    call.out += `${algorithm.toUpperCase().replace(/^SHA(?=\d{3})/, 'SHA2-')}(${name === '-' ? 'stdin' : name})= ${sum}\n`
+    const digestName = algorithm.toUpperCase().replace(/^SHA(?=\d{3})/, 'SHA2-')
+    call.out += `${digestName}(${name === '-' ? 'stdin' : name})= ${sum}\n`
   }
   return 0
 }
