@@ -21,6 +21,8 @@ import {
 } from './repositories.ts'
 
 const EXIT_FAILURE = 100
+const UPDATE_DURATION = seconds(3)
+const INSTALL_DURATION = seconds(4)
 const READING_LISTS_OUTPUT = 'Reading package lists... Done\n'
 const BUILDING_TREE_OUTPUT = `${READING_LISTS_OUTPUT}Building dependency tree... Done\nReading state information... Done\n`
 
@@ -36,7 +38,7 @@ const apt: LongProgram = function* (run) {
   const kubernetesPackages = names.filter((name) => !otherPackages.includes(name))
   switch (verb) {
     case 'update': {
-      yield* sleep(seconds(3))
+      yield* sleep(UPDATE_DURATION)
       const hits = (yield* getConfiguredMinors()).map(
         (minor, index) => `Hit:${index + 1} ${repositoryUrlOf(minor)}  InRelease\n`,
       )
@@ -123,7 +125,7 @@ function* install({ streams, args }: Run, packageSpecs: readonly string[]): Task
     )
     return EXIT_FAILURE
   }
-  yield* sleep(seconds(4))
+  yield* sleep(INSTALL_DURATION)
   for (const { name, version, existing } of changes) {
     yield* installPackage({ name, version })
     const upgradeSuffix = existing === undefined ? '' : ` over (${existing.version})`

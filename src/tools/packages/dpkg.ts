@@ -95,8 +95,11 @@ const gpg: LongProgram = function* ({ args, streams, directory }) {
   const input = yield* streams.stdin.readAll()
   const text = path === undefined ? input : yield* step(({ files }) => files.read(joinPath(directory, path)))
   const target = options.get('o')
-  if (target === undefined) yield* streams.stdout.write(text)
-  const problem = target === undefined ? '' : yield* tryWriteFile(joinPath(directory, target), text)
+  if (target === undefined) {
+    yield* streams.stdout.write(text)
+    return 0
+  }
+  const problem = yield* tryWriteFile(joinPath(directory, target), text)
   if (problem !== '') yield* streams.stderr.write(`gpg: can't create '${target}': ${problem}\n`)
   return problem === '' ? 0 : 2
 }
