@@ -18,6 +18,7 @@ const AMBIGUOUS_COMMANDS: Readonly<Record<string, RegExp>> = {
   top: /^top (?:no|po)/,
   cp: /\S:\//,
   diff: / -f ?/,
+  // Matches no command line, so `test` always runs the shell command.
   test: /^$/,
 }
 

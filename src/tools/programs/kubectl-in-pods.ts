@@ -72,7 +72,8 @@ function* readLine(open: OpenResponse, deadline: number | null): Task<string | n
   while (isSuccess(open.latest)) {
     const { body } = open.latest
     if (body !== '') {
-      const length = body.indexOf('\n') + 1 || body.length
+      const newlineIndex = body.indexOf('\n')
+      const length = newlineIndex < 0 ? body.length : newlineIndex + 1
       open.latest = { ...open.latest, body: body.slice(length) }
       return body.slice(0, length)
     }

@@ -44,6 +44,7 @@ const { quick, long } = lazyPrograms(LAZY_TOOLS, { quick: QUICK_TOOL_NAMES, long
 
 export const TOOL_STUBS: Programs = { quick, long: { ...long, helm: helmStub } }
 
+/** Matches Kubernetes and GitHub URLs and repository signing keys. Other URLs don't need the lazy module. */
 const EXAMPLE_URL_PATTERN =
   /^(?:https?:\/\/)?(?:(?:[^/]+\.)?(?:k8s\.io|kubernetes\.io|github\.com|githubusercontent\.com)\/|[\w.-]+\/\S*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$)/
 

@@ -23,15 +23,10 @@ const clusterTool: LongProgram = function* (run) {
   }
   if (name === 'minikube' && args[0] === 'ssh') {
     const nodeFlagIndex = args.findIndex((arg) => arg === '-n' || arg === '--node')
-    const commandArgs = args
-      .slice(1)
-      .filter((arg, i) => !arg.startsWith('-') && (nodeFlagIndex < 0 || i !== nodeFlagIndex))
-    return yield* enterNode(
-      run,
-      nodeFlagIndex < 0 ? 'node-1' : (args[nodeFlagIndex + 1] ?? ''),
-      commandArgs,
-      MACHINE_SOFTWARE,
-    )
+    const nodeNameIndex = nodeFlagIndex < 0 ? undefined : nodeFlagIndex + 1
+    const nodeName = nodeNameIndex === undefined ? 'node-1' : (args[nodeNameIndex] ?? '')
+    const commandArgs = args.filter((arg, i) => i > 0 && i !== nodeNameIndex && !arg.startsWith('-'))
+    return yield* enterNode(run, nodeName, commandArgs, MACHINE_SOFTWARE)
   }
   if (name === 'minikube' && args.join(' ') === 'addons enable ingress') {
     const echoCommand = `echo "* The 'ingress' addon is enabled"`
