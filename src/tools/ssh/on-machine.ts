@@ -38,7 +38,11 @@ type RemoteEffect = ProgramEffect | ComputerEffect | ClientSideEffect
  * Effects that don't invalidate the cached snapshot of the machine: printing, reading the clock and
  * `ClientSideEffect`.
  */
-const INSTANT_EFFECTS: ReadonlySet<string> = new Set(['print', 'now', 'on-ssh-client'])
+const SNAPSHOT_PRESERVING_EFFECTS: ReadonlySet<string> = new Set(['print', 'now', 'on-ssh-client'])
+
+/** An effect with `isConstant` only reads a constant, so the machine can't change while it runs. */
+const invalidatesSnapshot = ({ effect, isConstant }: Effect): boolean =>
+  isConstant !== true && !SNAPSHOT_PRESERVING_EFFECTS.has(effect)
 
 /**
  * Runs a task with its effects applied to `machine`.
@@ -96,14 +100,14 @@ export function* runRemoteTask<R>(
           : buildHostsDnsResponse(effect.question, hostsAddress),
       )
     } else {
-      if (!INSTANT_EFFECTS.has(effect.effect) && next.value.isConstant !== true) cachedSnapshot = null
+      if (invalidatesSnapshot(effect)) cachedSnapshot = null
       next = task.next(yield routeEffect(machine, effect))
     }
   }
   return next.value
 }
 
-/** Finds the hosts file. A version written by the user takes precedence over the generated one. */
+/** A hosts file that the user wrote (in `files`) overrides the generated one (in `given`). */
 const findHostsFile = ({ files, given: generatedFiles }: MachineSnapshot): FileEntry | undefined =>
   [...files, ...generatedFiles].find(([path]) => path === HOSTS_PATH)?.[1]
 

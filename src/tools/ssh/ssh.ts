@@ -194,10 +194,12 @@ export function* enterNode(
 
 const shellQuote = (arg: string): string => `'${arg.replaceAll("'", "'\\''")}'`
 
-const TAKES_VALUE = /^-[a-zA-Z]*[bcDEeFIiJLlmOopQRSWw]$/
+const SSH_OPTION_WITH_VALUE = /^-[a-zA-Z]*[bcDEeFIiJLlmOopQRSWw]$/
 
 function skipOptions(args: readonly string[]): readonly string[] {
-  const index = args.findIndex((arg, i) => !arg.startsWith('-') && !TAKES_VALUE.test(args[i - 1] ?? ''))
+  const index = args.findIndex(
+    (arg, i) => !arg.startsWith('-') && !SSH_OPTION_WITH_VALUE.test(args[i - 1] ?? ''),
+  )
   return index < 0 ? [] : args.slice(index)
 }
 
@@ -257,6 +259,7 @@ export const createScp = (getInstalledFiles: MachineSoftware['getInstalledFiles'
   function* (run) {
     const options = parseOptions(run.args, '346ABCpqrTvc:F:i:J:l:o:P:S:')
     const to = options.operands.at(-1) ?? ''
+    /** Runs `action` on the host of `[user@]host:path`, or locally. A number is the exit code of `ssh`. */
     const runAtLocation = function* <R>(
       location: string,
       action: (path: string) => Task<R>,
