@@ -47,6 +47,7 @@ export function updateNode(node: unknown, before: Json | undefined, after: Json)
   if (isMap(copy) && isJsonObject(after)) {
     const pairs = new Map(copy.items.map((pair) => [String(pair.key), pair]))
     const keys = new Set([...pairs.keys(), ...Object.keys(after)].filter((key) => Object.hasOwn(after, key)))
+    // An empty collection can only be written in flow style, so it switches to block style when filled.
     copy.flow = copy.flow === true && pairs.size > 0
     copy.items = [...keys].map((key) => {
       const pair = pairs.get(key)

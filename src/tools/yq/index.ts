@@ -170,7 +170,8 @@ function run(call: Call): void {
   const [target] = files
   if (options.has('i') && target === undefined)
     throw new YqError('write in place flag only applicable when giving an expression and at least one file')
-  const names = options.has('n') ? [] : target === undefined ? ['-'] : files
+  const filesOrStdin = files.length === 0 ? ['-'] : files
+  const names = options.has('n') ? [] : filesOrStdin
   const inputs = names.flatMap((name, fileIndex) =>
     parse(readFile(call, name), name).map((source, documentIndex) => ({
       ...source,
