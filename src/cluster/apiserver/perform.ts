@@ -97,8 +97,8 @@ function runStep(run: Step<unknown>, state: ServerState, context: Context): Step
  */
 function waitForCaches(state: ServerState, kind: string, token: Token): Outcome {
   const requestedCache = cacheOf(state, kind)
-  const unreadyCache =
-    requestedCache.ready || !getServedKind(kind).cached ? findUnreadyCache(state) : requestedCache
+  const isRequestedCacheLoading = !requestedCache.ready && getServedKind(kind).cached
+  const unreadyCache = isRequestedCacheLoading ? requestedCache : findUnreadyCache(state)
   if (unreadyCache === undefined) return DONE
   unreadyCache.readyWaiters = [...unreadyCache.readyWaiters, token]
   return 'pending'

@@ -134,10 +134,12 @@ const runner = new TaskRunner<ServerState>({
     restoreKubernetesService,
     /** Reconciles the objects of a kind that the apiserver manages itself. */
     *keepOwnObjects(kind: string) {
-      return yield* (yield* getApiserverModule()).syncSystemObjects(kind)
+      const lazyModule = yield* getApiserverModule()
+      return yield* lazyModule.syncSystemObjects(kind)
     },
     *convertEvents(kind: string, { events }: EtcdWatchResponse) {
-      return yield* (yield* getApiserverModule()).convertEvents(kind, events)
+      const lazyModule = yield* getApiserverModule()
+      return yield* lazyModule.convertEvents(kind, events)
     },
   },
   table: (state) => state.tasks,
@@ -274,11 +276,8 @@ function onEtcdWatchResponse(state: ServerState, message: EtcdWatchResponse, con
     (token, value) => resume(state, token, value, context),
     (kind) => void runner.start(state, 'syncKind', [kind], context),
   )
-  if (
-    state.watchKinds[message.id] === ENDPOINT_SLICES &&
-    message.events.length > 0 &&
-    isWatched(state, ENDPOINTS)
-  )
+  const hasSliceEvents = state.watchKinds[message.id] === ENDPOINT_SLICES && message.events.length > 0
+  if (hasSliceEvents && isWatched(state, ENDPOINTS))
     runner.start(state, 'keepOwnObjects', [ENDPOINTS], context)
 }
 
@@ -369,6 +368,7 @@ function acceptRequest(
     runner.start(state, 'serveHealth', [createCall(seq, client, message, null, context)], context)
     return
   }
+  // A result with a `status` is an immediate response rather than a route.
   if ('status' in route) return sendResponse(client, message.id, route, context)
   const priorityLevel = classifyRequest(message)
   if (priorityLevel === null || tryAcquireSeat(state.seats, priorityLevel)) {
@@ -517,7 +517,8 @@ function cancelRequest(state: ServerState, client: ProcessId, id: number, contex
 }
 
 function scheduleSweep(state: ServerState, at: number, context: Context): void {
-  if (state.sweepAt !== 0) return
+  const isScheduled = state.sweepAt !== 0
+  if (isScheduled) return
   state.sweepAt = at
   context.timer((at - context.now) as Micros, { type: 'sweep' })
 }

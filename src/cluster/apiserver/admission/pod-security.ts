@@ -50,12 +50,11 @@ const isNamespaceRequest = ({ resource }: AdmissionRequest): boolean => resource
 
 export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
-  handles: (request) =>
-    isPodRequest(request)
-      ? request.operation === 'CREATE'
-      : request.object !== null &&
-        request.subresource === '' &&
-        (isNamespaceRequest(request) || WORKLOADS.includes(request.resource)),
+  handles(request) {
+    if (isPodRequest(request)) return request.operation === 'CREATE'
+    if (request.object === null || request.subresource !== '') return false
+    return isNamespaceRequest(request) || WORKLOADS.includes(request.resource)
+  },
   validate(request, context) {
     if (isNamespaceRequest(request)) {
       const errors = validateLevelLabels(request.object?.metadata.labels ?? {})
@@ -83,6 +82,8 @@ export const podSecurity: AdmissionPlugin = {
       : [`would violate PodSecurity ${levelAndVersion}: ${violations.join(', ')}`]
   },
 }
+
+const stripViolationDetails = (violation: string): string => violation.slice(0, violation.indexOf(' ('))
 
 const validateLevelLabels = (labels: Labels) =>
   MODES.flatMap((mode) => {
@@ -115,16 +116,12 @@ function warnAboutExistingPods(
 ): readonly string[] {
   const { level, text: levelAndVersion } = parseLevelVersion(object?.metadata.labels ?? {}, 'enforce')
   const previous = parseLevelVersion(oldObject?.metadata.labels ?? {}, 'enforce')
-  if (
-    oldObject === null ||
-    levelAndVersion === previous.text ||
-    LEVELS.indexOf(level) < LEVELS.indexOf(previous.level)
-  )
-    return []
+  const isRelaxed = LEVELS.indexOf(level) < LEVELS.indexOf(previous.level)
+  if (oldObject === null || levelAndVersion === previous.text || isRelaxed) return []
   const podsByViolation = new Map<string, string[]>()
   for (const pod of list('pods', name)) {
     const rules = findSecurityViolations(pod as KubeObject & PodOrTemplate, level)
-      .map((rule) => rule.slice(0, rule.indexOf(' (')))
+      .map(stripViolationDetails)
       .join(', ')
     if (rules !== '') podsByViolation.set(rules, [...(podsByViolation.get(rules) ?? []), pod.metadata.name])
   }

@@ -13,6 +13,7 @@ import { forbiddenRequest } from '../../api/status.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'
 import { allowMutated, denied, isPodRequest } from './shared/plugin.ts'
 
+const VOLUME_SUFFIX_LENGTH = 5
 const DEFAULT_ACCOUNT = 'default'
 /** One hour plus seven seconds, which distinguishes automatically mounted tokens from others. */
 const TOKEN_SECONDS = 3607
@@ -41,7 +42,8 @@ export const serviceAccount: AdmissionPlugin = {
     const object = shallowMerge(pod, { spec })
     if (!shouldAutomountToken(pod, account))
       return allowMutated(object, `set serviceAccountName ${serviceAccountName}`)
-    mountToken(spec, `${TOKEN_VOLUME_PREFIX}${randomSuffix(5, (bound) => Math.floor(random() * bound))}`)
+    const suffix = randomSuffix(VOLUME_SUFFIX_LENGTH, (bound) => Math.floor(random() * bound))
+    mountToken(spec, `${TOKEN_VOLUME_PREFIX}${suffix}`)
     return allowMutated(object, `set serviceAccountName ${serviceAccountName} and mounted its token`)
   },
 }

@@ -44,11 +44,9 @@ export function confirmNoEscalation(
     name,
   }
   const changesAggregation = isRole && hasNewAggregationRule(object, old)
-  if (
-    (grantedRules.length === 0 && !changesAggregation) ||
-    getDenialReason(state, user, bypassAction) === null
-  )
-    return null
+  if (grantedRules.length === 0 && !changesAggregation) return null
+  const mayBypassCheck = getDenialReason(state, user, bypassAction) === null
+  if (mayBypassCheck) return null
   const { rules } = resolveGrants(state, user, route.namespace)
   const missing = findUncoveredRules(rules, grantedRules)
   if (missing.length === 0)

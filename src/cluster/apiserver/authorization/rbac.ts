@@ -63,7 +63,7 @@ export function getDenialReason(state: ServerState, user: User, action: Action):
   if (user.groups.includes(MASTERS_GROUP)) return null
   const { rules, missingRoleErrors } = resolveGrants(state, user, action.namespace)
   if (rules.some((rule) => ruleAllows(rule, action))) return null
-  return missingRoleErrors.length === 0
-    ? ''
-    : `RBAC: ${missingRoleErrors.length === 1 ? missingRoleErrors[0] : `[${missingRoleErrors.join(', ')}]`}`
+  if (missingRoleErrors.length === 0) return ''
+  const joinedErrors = missingRoleErrors.join(', ')
+  return missingRoleErrors.length === 1 ? `RBAC: ${joinedErrors}` : `RBAC: [${joinedErrors}]`
 }

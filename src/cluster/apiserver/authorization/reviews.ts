@@ -52,7 +52,8 @@ export function routeReview({
   method,
   path,
 }: HttpRequest): { readonly reviewKind: ReviewKind; readonly action: Action } | undefined {
-  const [, group = '', namespace = '', resource = ''] = (method === 'POST' ? PATH.exec(path) : null) ?? []
+  if (method !== 'POST') return undefined
+  const [, group = '', namespace = '', resource = ''] = PATH.exec(path) ?? []
   const reviewKind = REVIEW_KINDS.find(
     (candidate) => candidate.group === group && candidate.resource === resource,
   )
@@ -100,7 +101,9 @@ function validateReview(reviewKind: ReviewKind, spec: JsonObject, namespace: str
   const errors: FieldError[] = []
   const addError = (field: string, detail: string) =>
     errors.push(invalid(SPEC.child(field), spec[field], detail))
-  if ('resourceAttributes' in spec === 'nonResourceAttributes' in spec)
+  const hasResourceAttributes = 'resourceAttributes' in spec
+  const hasNonResourceAttributes = 'nonResourceAttributes' in spec
+  if (hasResourceAttributes === hasNonResourceAttributes)
     addError(
       'resourceAttributes',
       'exactly one of nonResourceAttributes or resourceAttributes must be specified',

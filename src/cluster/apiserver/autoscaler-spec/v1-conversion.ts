@@ -7,6 +7,7 @@ import type { AlternateKind } from '../strategy/alternate-kind.ts'
 
 const objectOrEmpty = (value: Json | undefined): JsonObject => (isJsonObject(value) ? value : {})
 
+/** Converts `targetCPUUtilizationPercentage` to the `metrics` of autoscaling/v2. Null is passed through. */
 const cpuTarget = (percent: Json): Json =>
   percent === null
     ? null

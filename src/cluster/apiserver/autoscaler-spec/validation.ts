@@ -52,10 +52,11 @@ function validateReference(
 ): FieldError[] {
   const { apiVersion = '', kind = '', name = '' } = reference ?? {}
   const errors = validateTypedReference({ kind, name }, path)
+  const hasGroup = apiVersion.indexOf('/') > 0
   const apiVersionPath = path.child('apiVersion')
   if (apiVersion.split('/').length > 2)
     errors.push(invalid(apiVersionPath, apiVersion, `unexpected GroupVersion string: ${apiVersion}`))
-  else if (isScaleTarget && kind !== 'ReplicationController' && apiVersion.indexOf('/') < 1)
+  else if (isScaleTarget && kind !== 'ReplicationController' && !hasGroup)
     errors.push(invalid(apiVersionPath, apiVersion, 'apiVersion must specify API group'))
   return errors
 }
@@ -124,6 +125,7 @@ function validateSource(
 const TARGET_TYPES = ['Utilization', 'Value', 'AverageValue']
 
 function validateTarget(target: Partial<MetricTarget> | undefined, path: FieldPath): FieldError[] {
+  // An omitted amount is replaced with 1, so that it passes the checks below.
   const { type = '', averageUtilization = 1, value = '1', averageValue = '1' } = target ?? {}
   const errors: FieldError[] = []
   if (type === '') errors.push(required(path.child('type'), 'must specify a metric target type'))

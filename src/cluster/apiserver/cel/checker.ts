@@ -34,6 +34,7 @@ const TYPE_NAMES: ReadonlySet<string> = new Set(
 
 export const isTypeName = (name: string): boolean => TYPE_NAMES.has(name)
 
+/** By function name, a predicate that is true if the function's last argument is malformed. */
 const INVALID_LITERAL_CHECKS: Readonly<Record<string, (text: string) => boolean>> = {
   timestamp: (text) => parseTime(text) === undefined,
   duration: (text) => parseDuration(text) === undefined,
@@ -185,8 +186,10 @@ export class Checker {
       return result === undefined ? [] : [result]
     })
     const [first, ...others] = results
-    if (first !== undefined)
-      return others.every((other) => formatType(other) === formatType(first)) ? first : DYN
+    if (first !== undefined) {
+      const isUnambiguous = others.every((other) => formatType(other) === formatType(first))
+      return isUnambiguous ? first : DYN
+    }
     const [receiver, ...rest] = argTypes
     const receiverPrefix = isMember && receiver !== undefined ? `${formatType(receiver)}.` : ''
     const list = (isMember ? rest : argTypes).map(formatType).join(', ')

@@ -57,6 +57,7 @@ const STRING_COST_FACTOR = 0.1
 const REGEX_COST_FACTOR = 0.25
 const MAX_FORMAT_REGEX_SIZE = 128
 const MAX_FORMAT_SIZE = 64
+const MAX_UTF8_BYTES = 4
 const MAX_IP_BYTES = 16
 
 const SCALARS: readonly string[] = ['bool', 'double', 'duration', 'int', 'timestamp', 'uint']
@@ -391,17 +392,16 @@ class CostEstimator {
       case 'containsCIDR': {
         const compareCost = traversalCost({ min: 0, max: 2 * MAX_IP_BYTES })
         const parseCost = second?.type.kind === 'string' ? traversalCost(secondSize) : 0
-        return {
-          callCost:
-            compareCost +
-            parseCost +
-            (name === 'containsIP' ? 0 : traversalCost({ min: 0, max: MAX_IP_BYTES }) + 1),
-        }
+        const maskCost = name === 'containsIP' ? 0 : traversalCost({ min: 0, max: MAX_IP_BYTES }) + 1
+        return { callCost: compareCost + parseCost + maskCost }
       }
       case 'validate':
         return { callCost: Math.ceil(traversalCost(secondSize) * MAX_FORMAT_REGEX_SIZE * REGEX_COST_FACTOR) }
       case 'bytes':
-        return { callCost: costIfString(traversalCost(size)), size: { min: size.min, max: size.max * 4 } }
+        return {
+          callCost: costIfString(traversalCost(size)),
+          size: { min: size.min, max: size.max * MAX_UTF8_BYTES },
+        }
       case 'string':
         return first.type.kind === 'bytes' || isDynOrError(first.type)
           ? { callCost: costIfString(traversalCost(size)), size }

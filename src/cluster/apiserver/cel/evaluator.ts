@@ -14,6 +14,8 @@ import { List, MapValue, Optional, runtimeTypeName, TypeValue } from './values.t
 /** Returns a variable's value, or undefined if it isn't defined. */
 export type VariableLookup = (name: string) => Value | undefined
 
+/** Matches function names such as `_+_` and `_<=_`. */
+const INFIX_OPERATOR = /^_[^a-z]*_$/
 const NO_OVERLOAD = 'no such overload'
 const LIST_CREATE_COST = 10
 const MAP_CREATE_COST = 30
@@ -109,7 +111,7 @@ function callFunction(name: string, isMember: boolean, args: readonly Value[], b
   if (isMember && (name === 'orValue' || name === 'or')) return args[0] ?? null
   // If an operator supports the type of its first operand, the error message omits the operator's name.
   const matchesFirstOperand =
-    /^_[^a-z]*_$/.test(name) &&
+    INFIX_OPERATOR.test(name) &&
     overloadsOf(name).some(
       ({ paramTypes: [first] }) => first !== undefined && isOfType(args[0] ?? null, first),
     )

@@ -185,11 +185,13 @@ class Parser {
     let count = 0
     while (this.accept(token.text) !== undefined) count++
     const { value } = this.token
+    // The sign is part of the literal, because the smallest int would be out of range without it.
     if (token.text === '-' && count === 1 && (typeof value === 'bigint' || typeof value === 'number')) {
       this.position++
       return this.parsePostfix(this.createConstant(token.at, -value))
     }
     const operand = this.parseMember()
+    // Pairs of `!` or `-` cancel out.
     return count % 2 === 0
       ? operand
       : this.createCall(token.at, token.text === '!' ? '!_' : '-_', null, [operand])
@@ -310,6 +312,7 @@ class Parser {
     while (this.accept(end) === undefined) {
       if (parts.length > 0) {
         if (this.accept(',') === undefined) this.failExpecting(`{'${end}', ','}`)
+        // Lists and maps allow a trailing comma, but argument lists don't.
         if (end !== ')' && this.accept(end) !== undefined) break
       }
       parts.push(parseElement())

@@ -90,6 +90,7 @@ function* callEtcdWithConversion(
   const objectsToStore = op.op === 'optimistic-put' ? [op.value as KubeObject] : []
   const storageConversions = yield* convert(served, objectsToStore, 'storage')
   if (typeof storageConversions === 'string') return failure(storageConversions)
+  // Undefined unless the operation writes an object that needed conversion.
   const [value] = storageConversions.values()
   const convertedEffect = value === undefined ? effect : { ...effect, op: { ...op, value } }
   const etcdResult = yield* perform<EtcdCallResult>(convertedEffect)

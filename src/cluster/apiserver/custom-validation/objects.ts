@@ -18,8 +18,11 @@ import { ValueValidator } from './values.ts'
 
 /** CEL rules are skipped if the object has an error of one of these types. */
 const BLOCKING_ERROR_TYPES: readonly FieldErrorType[] = [
-  ...(['FieldValueNotSupported', 'FieldValueRequired', 'FieldValueTooLong'] as const),
-  ...(['FieldValueTooMany', 'FieldValueTypeInvalid'] as const),
+  'FieldValueNotSupported',
+  'FieldValueRequired',
+  'FieldValueTooLong',
+  'FieldValueTooMany',
+  'FieldValueTypeInvalid',
 ]
 const NOT_CHECKED =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'

@@ -138,12 +138,13 @@ export class RuleValidator {
       const badValue = schema.type ?? ''
       const failure = this.evaluateRule(program, lookup, rule)
       if (failure === null) continue
-      // Validation ratcheting: an update may leave an invalid value unchanged.
-      if (failure === '' && isUnchanged && !usesOld) continue
-      if (failure !== '') {
+      const isEvaluationError = failure !== ''
+      if (isEvaluationError) {
         this.fieldErrors.push(invalid(path, badValue, failure))
         continue
       }
+      // Validation ratcheting: an update may leave an invalid value unchanged.
+      if (isUnchanged && !usesOld) continue
       const detail = this.buildMessage(rule, messageProgram, lookup)
       addErrors(this.fieldErrors, [createRuleError(rule, resolveFieldPath(path, rule), badValue, detail)])
     }

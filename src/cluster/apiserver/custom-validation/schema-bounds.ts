@@ -39,7 +39,7 @@ export function computeSchemaBounds(schema: Schema, isResource: boolean): Schema
         computeSchemaBounds(schema.items, schema.items['x-kubernetes-embedded-resource'] === true)
       if (item === undefined) return undefined
       return {
-        max: schema.maxItems ?? Math.floor(MAX_CONTENT_BYTES / (item.minSerializedSize + 1)),
+        max: schema.maxItems ?? Math.floor(MAX_CONTENT_BYTES / (item.minSerializedSize + ','.length)),
         minSerializedSize: 2,
         item,
       }
@@ -49,7 +49,7 @@ export function computeSchemaBounds(schema: Schema, isResource: boolean): Schema
     case 'string':
       return FORMAT_BOUNDS[schema.format ?? ''] ?? { max: maxStringSize(schema), minSerializedSize: 2 }
     case 'boolean':
-      return { max: 0, minSerializedSize: 4 }
+      return { max: 0, minSerializedSize: 'true'.length }
     case 'number':
     case 'integer':
       return { max: 0, minSerializedSize: 1 }

@@ -298,6 +298,7 @@ function validateRuleCompilation(
       errors.push(invalid(rulePath.child('rule'), badValue, 'cel expression must evaluate to a bool'))
       continue
     }
+    // Without a bound, assume as many comma-separated values as fit in one request.
     const cardinality = maxCardinality ?? Math.floor(MAX_REQUEST_BYTES / (bounds.minSerializedSize + 1))
     addErrors(errors, costs.add('rule', rulePath.child('rule'), program.maxCost(bounds) * cardinality))
     if (program.uses('oldSelf')) {

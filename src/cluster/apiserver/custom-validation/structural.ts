@@ -112,7 +112,8 @@ class StructuralValidator {
    */
   private validateValueValidation(schema: Schema, path: FieldPath, allowIntOrString: boolean): void {
     const { anyOf = [], allOf = [], oneOf = [], not, pattern = '' } = schema
-    if (!(allowIntOrString && deepEqual(anyOf, INT_OR_STRING)))
+    const isAllowedIntOrString = allowIntOrString && deepEqual(anyOf, INT_OR_STRING)
+    if (!isAllowedIntOrString)
       for (const [i, subschema] of anyOf.entries())
         this.validateNested(subschema, path.child('anyOf').index(i), false)
     for (const [i, subschema] of allOf.entries())
@@ -120,8 +121,8 @@ class StructuralValidator {
     for (const [i, subschema] of oneOf.entries())
       this.validateNested(subschema, path.child('oneOf').index(i), false)
     if (not !== undefined) this.validateNested(not, path.child('not'), false)
-    const compiledPattern = pattern === '' ? '' : compileGoRegexp(pattern)
-    if (typeof compiledPattern === 'string' && compiledPattern !== '')
+    const compiledPattern = pattern === '' ? null : compileGoRegexp(pattern)
+    if (typeof compiledPattern === 'string')
       this.add(
         invalid(
           path.child('pattern'),

@@ -58,7 +58,8 @@ export class ValueValidator {
     const types = allowedTypes(schema)
     const typeMatches =
       types.length === 0 || types.includes(actualType) || (actualType === 'integer' && types[0] === 'number')
-    if (!typeMatches && !(value === null && schema.nullable === true))
+    const isAllowedNull = value === null && schema.nullable === true
+    if (!typeMatches && !isAllowedNull)
       errors.push(
         typeInvalid(
           path,
@@ -78,7 +79,8 @@ export class ValueValidator {
       errors.push(notSupported(path, value, texts))
     }
     if (isJsonObject(value)) addErrors(errors, this.validateObject(value, schema, path, oldValue))
-    return errors.length > 0 && oldValue !== undefined && deepEqual(value, oldValue) ? [] : errors
+    const isRatcheted = errors.length > 0 && oldValue !== undefined && deepEqual(value, oldValue)
+    return isRatcheted ? [] : errors
   }
 
   private relativeName(path: FieldPath): string {

@@ -168,6 +168,7 @@ function collectParams(
   context: RuleContext,
 ): ParamsResult {
   const { paramRef } = spec
+  // A policy without parameters is evaluated once, with `params` set to null.
   if (kind === undefined || paramRef === undefined) return { objects: [null] }
   const { name = '', namespace = '', selector, parameterNotFoundAction } = paramRef
   if (!kind.namespaced && namespace !== '')

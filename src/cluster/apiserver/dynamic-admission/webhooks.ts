@@ -46,11 +46,8 @@ export function planWebhookCalls(
   const calls: WebhookCall[] = []
   for (const { webhooks = [] } of configurations ?? [])
     for (const webhook of webhooks) {
-      if (
-        !(webhook.rules ?? []).some((rule) => matchesRule(rule, request)) ||
-        !matchesSelectors(webhook, request)
-      )
-        continue
+      const matchesAnyRule = (webhook.rules ?? []).some((rule) => matchesRule(rule, request))
+      if (!matchesAnyRule || !matchesSelectors(webhook, request)) continue
       const matchResult = evaluateMatchConditions(
         compileMatchConditions(webhook, WEBHOOK_DECLARATIONS),
         createVariableResolver(request, context),

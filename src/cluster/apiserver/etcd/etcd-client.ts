@@ -115,6 +115,9 @@ export function callEtcd(
   armDeadlineTimer(etcd, deadline, context)
 }
 
+const isCallerRunning = (tasks: TaskTable, { token }: PendingCall): boolean =>
+  tasks.running.get(token.task) !== undefined
+
 function keyOf(op: EtcdOp): string {
   if (op.op === 'txn') return op.success[0]?.key ?? ''
   return 'key' in op ? op.key : ''
@@ -149,7 +152,7 @@ function takeCalls(
     if (!matches(call)) continue
     etcd.calls.delete(id)
     context.cause = call.cause
-    if (tasks.running.get(call.token.task) !== undefined) visit(call)
+    if (isCallerRunning(tasks, call)) visit(call)
   }
   context.cause = cause
 }
@@ -183,7 +186,7 @@ export function handleEtcdResponse<S extends ClientOwner>(
   if (call === undefined) return
   state.etcd.calls.delete(id)
   if (result !== null) resolve(state, call.token, { ok: true, revision, result }, context)
-  else if (state.tasks.running.get(call.token.task) !== undefined)
+  else if (isCallerRunning(state.tasks, call))
     retryOrFail(state, call, error ?? 'etcdserver: empty response', context, resolve)
 }
 

@@ -71,6 +71,9 @@ export const findConnection = (
 
 const REGISTRY_PREFIX = '/registry/'
 
+/** Returns the start of a key, such as `/registry/pods/`. */
+const getResourcePrefix = (key: string): string => key.slice(0, key.indexOf('/', REGISTRY_PREFIX.length) + 1)
+
 /**
  * Returns the next connected member, or undefined if no connection is ready.
  * @param client identifies the rotation: by default the resource that owns `key`. Each health check has a separate one.
@@ -78,7 +81,7 @@ const REGISTRY_PREFIX = '/registry/'
 export function pickMember(
   { connections, nextIndex }: EtcdBalancer,
   key: string,
-  client = key.slice(0, key.indexOf('/', REGISTRY_PREFIX.length) + 1),
+  client = getResourcePrefix(key),
 ): ProcessId | undefined {
   // gRPC starts each rotation at a random member. Staggering them spreads the watches in the same way.
   const start = nextIndex.get(client) ?? nextIndex.size

@@ -16,7 +16,7 @@ import { hasExpiredCertificate, hasExpiredToken } from './prechecks.ts'
 /** Returns null if the request is authenticated, authorized and has a handler. Doesn't change `serverState`. */
 export function checkAccess(serverState: ServerState, message: IncomingRequest, now: number): Status | null {
   if (hasExpiredCertificate(message, now) || hasExpiredToken(message, now)) return unauthorized()
-  // `cacheOf` adds a missing cache to the table.
+  // Copy the table of caches, because `cacheOf` adds missing ones to it.
   const state = { ...serverState, caches: { ...serverState.caches } }
   const resolution = resolveUser(state, message)
   if ('rejection' in resolution) return resolution.rejection

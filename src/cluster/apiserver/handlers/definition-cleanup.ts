@@ -34,7 +34,8 @@ const isTerminating = (crd: CustomResourceDefinition | null): crd is CustomResou
  */
 export function* deleteDefinitions(call: ResourceCall): Task<HttpResponse> {
   const response = yield* call.route.verb === 'delete' ? deleteObject(call) : deleteCollection(call)
-  for (const crd of ((yield* listAll(call)) as readonly CustomResourceDefinition[]).filter(isTerminating)) {
+  const crds = (yield* listAll(call)) as readonly CustomResourceDefinition[]
+  for (const crd of crds.filter(isTerminating)) {
     const instancesCall = buildInstancesCall(call, crd)
     if (instancesCall !== null) yield* deleteCollection(instancesCall)
     yield* finalizeIfEmpty(call, crd)
@@ -54,7 +55,8 @@ export function* withCrdCleanup(
   if (verb === 'get' || verb === 'list' || verb === 'watch') return yield* handler
   const crd = yield* step((state) => findCrd(state, call.definition))
   if (!isTerminating(crd)) return yield* handler
-  if (verb === 'create' || (isApply(call) && (yield* getCurrentObject(call)) === null)) {
+  const createsObject = verb === 'create' || (isApply(call) && (yield* getCurrentObject(call)) === null)
+  if (createsObject) {
     const body = call.request.body as { readonly metadata?: { readonly name?: string } } | undefined
     const cause = 'create not allowed while custom resource definition is terminating'
     return reject(forbiddenRequest(call.definition, body?.metadata?.name ?? name, cause))

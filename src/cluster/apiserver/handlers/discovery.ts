@@ -69,16 +69,12 @@ export function serveNonResourcePath(
     case '/version':
       return respond(buildVersionDocument(release))
   }
-  const openApiDoc = path.startsWith('/openapi/')
-    ? lazyCode
-        .get(LAZY_APISERVER)
-        .openapiDocument(
-          path,
-          [...STORED_AND_ALTERNATE_KINDS, ...EXTRA_KINDS, ...VIRTUAL_KINDS, ...getCustomKinds()],
-          lazyCode.get(LAZY_APISERVER).rules.describeField,
-        )
-    : undefined
-  if (openApiDoc !== undefined) return respond(openApiDoc)
+  if (path.startsWith('/openapi/')) {
+    const lazyModule = lazyCode.get(LAZY_APISERVER)
+    const kinds = [...BUILT_IN_KINDS, ...getCustomKinds()]
+    const openApiDoc = lazyModule.openapiDocument(path, kinds, lazyModule.rules.describeField)
+    if (openApiDoc !== undefined) return respond(openApiDoc)
+  }
   return serveGroupPath(path, getCustomKinds()) ?? respondStatus(pathNotFound())
 }
 
@@ -130,15 +126,23 @@ const BUILT_IN_KINDS: readonly KindDefinition[] = [
   ...VIRTUAL_KINDS,
 ]
 
+/** In ascending order. A stable version has no suffix. */
 const MATURITY = ['alpha', 'beta', '']
+const NONSTANDARD_MATURITY = -1
 
-/** Stable versions come before betas and alphas, higher numbers first, and other names last. Models CompareKubeAwareVersionStrings. */
+function rankVersion(version: string): readonly [maturity: number, major: number, minor: number] {
+  const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
+  if (major === undefined) return [NONSTANDARD_MATURITY, 0, 0]
+  return [MATURITY.indexOf(maturity), Number(major), Number(minor)]
+}
+
+/**
+ * Stable versions come before betas and alphas, higher numbers first, and other names last. Models
+ * CompareKubeAwareVersionStrings.
+ */
 function compareVersionPriority({ version: a }: GroupVersion, { version: b }: GroupVersion): number {
-  const [left = [], right = []] = [a, b].map((version) => {
-    const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
-    return major === undefined ? [-1, 0, 0] : [MATURITY.indexOf(maturity), Number(major), Number(minor)]
-  })
-  const rankDifferences = right.map((rank, i) => rank - (left[i] ?? 0))
+  const ranksOfA = rankVersion(a)
+  const rankDifferences = rankVersion(b).map((rank, i) => rank - (ranksOfA[i] ?? 0))
   const alphabeticalOrder = a < b ? -1 : Number(a > b)
   return rankDifferences.find((difference) => difference !== 0) ?? alphabeticalOrder
 }

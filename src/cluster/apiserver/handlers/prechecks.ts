@@ -17,11 +17,11 @@ const TOO_MANY_REQUESTS_BODY = 'Too many requests, please try again later.'
 /** Builds the 429 status for a request that flow control rejects. */
 export function overloadedStatus({ request }: RequestMessage): Status {
   const routed = routeRequest(request)
-  const { id = '', name = '' } =
-    routed.type === 'resource' ? { id: routed.route.kind, name: routed.route.name } : {}
-  const requestSummary = [request.method.toLowerCase(), id, name].filter((part) => part !== '').join(' ')
+  const kindId = routed.type === 'resource' ? routed.route.kind : ''
+  const name = routed.type === 'resource' ? routed.route.name : ''
+  const requestSummary = [request.method.toLowerCase(), kindId, name].filter((part) => part !== '').join(' ')
   const text = 'the server has received too many requests and has asked us to try again later'
-  return tooManyRequests(id === '' ? text : `${text} (${requestSummary})`, TOO_MANY_REQUESTS_BODY)
+  return tooManyRequests(kindId === '' ? text : `${text} (${requestSummary})`, TOO_MANY_REQUESTS_BODY)
 }
 
 /** Returns an error status, or null if the request may proceed. */

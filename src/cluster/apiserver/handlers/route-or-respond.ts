@@ -50,7 +50,9 @@ export function routeOrRespond(
     if (route.type === 'plain') return serveNonResourceRequest(state, message, unavailable, context)
     const rejection = precheckRequest(message, seq, context)
     if (rejection !== null) return respondStatus(rejection)
-    return (route.type === 'not-found' ? serveReview(state, message, context.clock) : undefined) ?? route
+    if (route.type !== 'not-found') return route
+    // Reviews aren't stored kinds, so the router doesn't find them.
+    return serveReview(state, message, context.clock) ?? route
   } catch (error) {
     return recoverFromPanic(error, message.request, context)
   }

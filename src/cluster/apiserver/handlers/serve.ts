@@ -70,15 +70,16 @@ function* handleRequest(call: Call, route: ResourceRoute, cachesReady: boolean):
     // but don't need those, so their list requests don't create them.
     const needsLocalApiServices =
       resourceCall.definition === apiServiceKind && (route.verb === 'get' || !call.user.startsWith('system:'))
-    if (isExtraKind(resourceCall.served) || needsLocalApiServices)
-      yield* (yield* getApiserverModule()).syncSystemObjects(route.kind)
-    const handler = serveResource(resourceCall)
-    const response = yield* isCustomKindId(route.kind)
-      ? (yield* getApiserverModule()).serveInRequestedVersion(
-          resourceCall.served,
-          withCrdCleanup(resourceCall, handler),
-        )
-      : handler
+    if (isExtraKind(resourceCall.served) || needsLocalApiServices) {
+      const lazyModule = yield* getApiserverModule()
+      yield* lazyModule.syncSystemObjects(route.kind)
+    }
+    let handler = serveResource(resourceCall)
+    if (isCustomKindId(route.kind)) {
+      const lazyModule = yield* getApiserverModule()
+      handler = lazyModule.serveInRequestedVersion(resourceCall.served, withCrdCleanup(resourceCall, handler))
+    }
+    const response = yield* handler
     return alternateKind === undefined || response === null
       ? response
       : toAlternateResponse(alternateKind, response)

@@ -12,6 +12,7 @@ export function respond(body: unknown, status = 200, headers = JSON_HEADERS): Ht
   return { status, headers, body }
 }
 
+/** 299 is the code of a "miscellaneous persistent warning" in RFC 7234, and `-` is an unnamed agent. */
 export const formatWarningHeader = (warnings: readonly string[]): string =>
   warnings.map((warning) => `299 - ${JSON.stringify(warning)}`).join(', ')
 

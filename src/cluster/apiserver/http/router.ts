@@ -111,8 +111,10 @@ function resolveTarget(
   ) {
     const served = find(group, version, third)
     if (served === undefined || !served.definition.namespaced) return undefined
-    if (tail.length > 2 && tail[1] !== 'proxy') return undefined
-    return { served, namespace: second, name: tail[0] ?? '', subresource: tail[1] ?? '' }
+    const name = tail[0] ?? ''
+    const subresource = tail[1] ?? ''
+    if (tail.length > 2 && subresource !== 'proxy') return undefined
+    return { served, namespace: second, name, subresource }
   }
   // Only proxy paths can be longer, because the segments after `nodes/<name>/proxy` are forwarded to the
   // kubelet.
@@ -128,6 +130,7 @@ const NAMESPACE_SUBRESOURCES: readonly string[] = ['status', 'finalize']
 function verbOf(request: HttpRequest, target: RouteTarget): Verb | undefined {
   if (target.isWatchPath) return request.method === 'GET' ? 'watch' : undefined
   const hasName = target.name !== ''
+  const hasSubresource = target.subresource !== ''
   switch (request.method) {
     case 'GET':
     case 'HEAD':
@@ -135,7 +138,7 @@ function verbOf(request: HttpRequest, target: RouteTarget): Verb | undefined {
       return parseBoolParam(request.query.watch) ? 'watch' : 'list'
     case 'POST':
       // POST is allowed on a collection, or on a subresource of a named object.
-      return hasName === (target.subresource !== '') ? 'create' : undefined
+      return hasName === hasSubresource ? 'create' : undefined
     case 'PUT':
       return hasName ? 'update' : undefined
     case 'PATCH':

@@ -2,7 +2,7 @@
 
 import type { JobSpec } from '../../api/groups/batch.ts'
 import { defaultPodTemplate } from '../pod-spec/index.ts'
-import { fillDefaults, mapShared, withField } from '../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../strategy/defaulting.ts'
 
 const MAX_INT32 = 2_147_483_647
 const DEFAULT_BACKOFF_LIMIT = 6
@@ -36,11 +36,12 @@ type Rules = NonNullable<JobSpec['podFailurePolicy']>['rules']
 
 const defaultRules = (rules: Rules | undefined): Rules | undefined =>
   rules &&
-  mapShared(rules, (rule) => {
+  mapCopyOnWrite(rules, (rule) => {
     const patterns = rule.onPodConditions
     return withField(
       rule,
       'onPodConditions',
-      patterns && mapShared(patterns, (pattern) => withField(pattern, 'status', pattern.status || 'True')),
+      patterns &&
+        mapCopyOnWrite(patterns, (pattern) => withField(pattern, 'status', pattern.status || 'True')),
     )
   })

@@ -26,24 +26,22 @@ const generateLabels = ({ metadata: { name, uid } }: Job): Labels => ({
 export function generateSelector(job: Job): Job {
   const { metadata, spec } = job
   const { template, selector } = spec
-  const labels =
-    spec.manualSelector === true
-      ? template.metadata?.labels
-      : { ...generateLabels(job), ...template.metadata?.labels }
+  const isManual = spec.manualSelector === true
+  const templateLabels = template.metadata?.labels
+  const labels = isManual ? templateLabels : { ...generateLabels(job), ...templateLabels }
   const hasLabels = Object.keys(metadata.labels ?? {}).length > 0
+  // A Job without labels inherits those of its Pod template.
+  const jobMetadata = hasLabels || labels === undefined ? metadata : { ...metadata, labels }
+  if (isManual) return { ...job, metadata: jobMetadata }
   const matchLabels = { [CONTROLLER_UID]: metadata.uid, ...selector?.matchLabels }
   return {
     ...job,
-    // A Job without labels inherits those of its Pod template.
-    metadata: hasLabels || labels === undefined ? metadata : { ...metadata, labels },
-    spec:
-      spec.manualSelector === true
-        ? spec
-        : {
-            ...spec,
-            selector: { ...selector, matchLabels },
-            template: { ...template, metadata: { ...template.metadata, labels: labels ?? {} } },
-          },
+    metadata: jobMetadata,
+    spec: {
+      ...spec,
+      selector: { ...selector, matchLabels },
+      template: { ...template, metadata: { ...template.metadata, labels: labels ?? {} } },
+    },
   }
 }
 

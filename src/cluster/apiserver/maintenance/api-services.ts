@@ -37,6 +37,7 @@ const PRIORITIES: Readonly<Record<string, readonly [group: number, version?: num
   'v1.storage.k8s.io': [16_800],
   'v2.autoscaling': [17_500, 30],
 }
+const CRD_PRIORITIES: readonly [group: number, version: number] = [1_000, 100]
 const AUTOMANAGED_LABEL = 'kube-aggregator.kubernetes.io/automanaged'
 
 const buildAvailableStatus = (
@@ -81,7 +82,7 @@ export const buildLocalApiServices = (
   ...definitions.flatMap(({ metadata, spec }) =>
     spec.versions
       .filter(({ served }) => served)
-      .map(({ name }) => buildLocalApiService(`${name}.${spec.group}`, [1_000, 100], metadata, 'true')),
+      .map(({ name }) => buildLocalApiService(`${name}.${spec.group}`, CRD_PRIORITIES, metadata, 'true')),
   ),
 ]
 

@@ -14,6 +14,7 @@ import type { AttemptResult } from '../storage/guaranteed-update.ts'
 import { guaranteedUpdate } from '../storage/guaranteed-update.ts'
 
 export const RECONCILE_INTERVAL_MICROS = seconds(10)
+const NO_LEASE = 0
 const LEASE_SECONDS = 15
 const LEASE_KEY_PREFIX = '/registry/masterleases/'
 const SLICES = 'endpointslices.discovery.k8s.io'
@@ -26,9 +27,9 @@ const SLICES = 'endpointslices.discovery.k8s.io'
 export function* reconcileApiservers(address: string, previousLease: number): Task<number> {
   yield* waitUntilReady(SLICES)
   const isRenewed =
-    previousLease !== 0 && (yield* callEtcdStore({ op: 'lease-keepalive', lease: previousLease })).ok
+    previousLease !== NO_LEASE && (yield* callEtcdStore({ op: 'lease-keepalive', lease: previousLease })).ok
   const lease = isRenewed ? previousLease : yield* register(address)
-  if (lease === 0) return 0
+  if (lease === NO_LEASE) return NO_LEASE
   const end = prefixEnd(LEASE_KEY_PREFIX)
   const listResponse = yield* callEtcdStore({
     op: 'range',
@@ -46,7 +47,7 @@ export function* reconcileApiservers(address: string, previousLease: number): Ta
 /** Writes this apiserver's key with a new lease. Returns the lease ID, or 0 on failure. */
 function* register(address: string): Task<number> {
   const grantResponse = yield* callEtcdStore({ op: 'lease-grant', ttlSeconds: LEASE_SECONDS })
-  if (!grantResponse.ok || grantResponse.result.op !== 'lease-grant') return 0
+  if (!grantResponse.ok || grantResponse.result.op !== 'lease-grant') return NO_LEASE
   const { lease } = grantResponse.result
   const value = {
     kind: 'Endpoints',
@@ -56,7 +57,7 @@ function* register(address: string): Task<number> {
   }
   const put = { op: 'put', key: LEASE_KEY_PREFIX + address, value, lease } as const
   const putResponse = yield* callEtcdStore({ op: 'txn', compare: [], success: [put], failure: [] })
-  return putResponse.ok ? lease : 0
+  return putResponse.ok ? lease : NO_LEASE
 }
 
 function setEndpoints(current: KubeObject | null, addresses: readonly string[]): AttemptResult {

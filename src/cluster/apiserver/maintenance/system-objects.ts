@@ -80,7 +80,11 @@ type FlowSchemaRow = readonly [
 const FLOW_SCHEMAS: readonly FlowSchemaRow[] = [
   ['exempt', 'exempt', 1, '', [groupSubject('system:masters')]],
   [
-    ...(['probes', 'exempt', 2, '', ALL_USERS] as const),
+    'probes',
+    'exempt',
+    2,
+    '',
+    ALL_USERS,
     { nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }] },
   ],
   [
@@ -92,12 +96,20 @@ const FLOW_SCHEMAS: readonly FlowSchemaRow[] = [
     LEASE_RULES,
   ],
   [
-    ...(['endpoint-controller', 'workload-high', 150, 'ByUser', [CONTROLLER_MANAGER]] as const),
+    'endpoint-controller',
+    'workload-high',
+    150,
+    'ByUser',
+    [CONTROLLER_MANAGER],
     { resourceRules: [resourceRule(LEADER_ELECTION_VERBS, [''], ['endpoints'])] },
   ],
   ['workload-leader-election', 'leader-election', 200, 'ByUser', [KUBE_SYSTEM_ACCOUNTS], LEASE_RULES],
   [
-    ...(['system-node-high', 'node-high', 400, 'ByUser', [groupSubject('system:nodes')]] as const),
+    'system-node-high',
+    'node-high',
+    400,
+    'ByUser',
+    [groupSubject('system:nodes')],
     {
       resourceRules: [
         { ...resourceRule(['*'], [''], ['nodes', 'nodes/status']), clusterScope: true },

@@ -28,6 +28,7 @@ import type { KindDefinition } from '../strategy/kind-definition.ts'
 export const shapeOf = ({ schema, typeName, kind }: KindDefinition): Shape =>
   schema === undefined ? getTypeShape(typeName ?? kind) : shapeOfSchema(schema as Schema)
 
+const UNPRINTABLE_CHARACTERS = /\p{C}/gu
 const MAX_MANAGER_CHARACTERS = 128
 
 /** Returns the request's `fieldManager` parameter, or the program name from its User-Agent. */
@@ -40,7 +41,7 @@ function managerName({ request }: ResourceCall): string {
 // cache: manager names by User-Agent.
 const managerFromUserAgent = memoize(64, (userAgent: string): string => {
   const [program = ''] = userAgent.split('/', 1)
-  return program.replaceAll(/\p{C}/gu, '').slice(0, MAX_MANAGER_CHARACTERS) || 'unknown'
+  return program.replaceAll(UNPRINTABLE_CHARACTERS, '').slice(0, MAX_MANAGER_CHARACTERS) || 'unknown'
 })
 
 export function createManagedFieldsEntry(
@@ -123,6 +124,7 @@ export function computeManagersOnUpdate(
   )
   const fieldsV1 = internFieldSet(union(difference(previous?.fieldsV1 ?? NO_FIELDS, removed), changed))
   if (isEmpty(fieldsV1)) return otherManagers
+  // A write that only removes fields keeps the manager's previous timestamp.
   const { time } = isEmpty(changed) ? (previous ?? updateEntry) : updateEntry
   const managers = [...otherManagers, Object.freeze({ ...updateEntry, time, fieldsV1 })]
   return previous === undefined ? capUpdateManagers(managers) : Object.freeze(managers)
@@ -199,11 +201,13 @@ function decodeManagedFields(submitted: RawManagedFields): ManagedFieldsEntries 
   return validEntries.length === entries.length ? Object.freeze(validEntries) : undefined
 }
 
+/** A FieldsV1 key is `.` for the node itself, or has a prefix for a field, list key, value or index. */
+const FIELD_SET_KEY = /^(?:\.$|[fkvi]:)/
 const MAX_FIELD_SET_DEPTH = 100
 
 function isFieldSet(value: unknown, remainingDepth = MAX_FIELD_SET_DEPTH): value is FieldSet {
   if (!isJsonObject(value) || remainingDepth === 0) return false
   return Object.entries(value).every(
-    ([key, child]) => /^(?:\.$|[fkvi]:)/.test(key) && isFieldSet(child, remainingDepth - 1),
+    ([key, child]) => FIELD_SET_KEY.test(key) && isFieldSet(child, remainingDepth - 1),
   )
 }

@@ -12,7 +12,7 @@ import type {
   ResourceRequirements,
   Volume,
 } from '../../api/objects.ts'
-import { fillDefaults, mapShared, withField } from '../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../strategy/defaulting.ts'
 import type { SpecWithResources } from './resources-validation.ts'
 import { aggregateContainerRequests } from './resources-validation.ts'
 
@@ -92,21 +92,22 @@ function defaultPodSpec(input: PodSpec | undefined): PodSpec {
   const account = spec.serviceAccountName || spec.serviceAccount
   if (account !== undefined)
     spec = withField(withField(spec, 'serviceAccountName', account), 'serviceAccount', account)
-  if (spec.volumes !== undefined) spec = withField(spec, 'volumes', mapShared(spec.volumes, defaultVolume))
+  if (spec.volumes !== undefined)
+    spec = withField(spec, 'volumes', mapCopyOnWrite(spec.volumes, defaultVolume))
   return mapContainers(spec, defaultContainer)
 }
 
 function mapContainers(spec: PodSpec, map: (container: Container) => Container): PodSpec {
-  let mapped = withField(spec, 'containers', mapShared(spec.containers, map))
+  let mapped = withField(spec, 'containers', mapCopyOnWrite(spec.containers, map))
   if (mapped.initContainers !== undefined) {
-    mapped = withField(mapped, 'initContainers', mapShared(mapped.initContainers, map))
+    mapped = withField(mapped, 'initContainers', mapCopyOnWrite(mapped.initContainers, map))
   }
   const { ephemeralContainers: ephemeral } = mapped
   if (ephemeral !== undefined)
     mapped = withField(
       mapped,
       'ephemeralContainers',
-      mapShared(ephemeral, (container) => ({ ...container, ...map(container) })),
+      mapCopyOnWrite(ephemeral, (container) => ({ ...container, ...map(container) })),
     )
   return mapped
 }
@@ -118,7 +119,7 @@ function mapContainers(spec: PodSpec, map: (container: Container) => Container):
 function defaultHostNetworkContainer(input: Container): Container {
   const container = defaultRequestsFromLimits(input)
   if (container.ports === undefined) return container
-  const ports = mapShared(container.ports, (port) =>
+  const ports = mapCopyOnWrite(container.ports, (port) =>
     (port.hostPort ?? 0) === 0 ? { ...port, hostPort: port.containerPort } : port,
   )
   return withField(container, 'ports', ports)
@@ -135,11 +136,11 @@ function defaultContainer(input: Container): Container {
     container = withField(
       container,
       'ports',
-      mapShared(container.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
+      mapCopyOnWrite(container.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
     )
   }
   if (container.env !== undefined)
-    container = withField(container, 'env', mapShared(container.env, defaultEnvVar))
+    container = withField(container, 'env', mapCopyOnWrite(container.env, defaultEnvVar))
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     const probe = container[name]
     if (probe !== undefined) container = withField(container, name, defaultProbe(probe))
@@ -199,7 +200,7 @@ function defaultReferences<T extends References>(input: T): T {
 }
 
 const defaultDownwardAPI = (input: NonNullable<Volume['downwardAPI']>): typeof input =>
-  withField(input, 'items', input.items && mapShared(input.items, defaultReferences))
+  withField(input, 'items', input.items && mapCopyOnWrite(input.items, defaultReferences))
 
 /**
  * Images with the `latest` tag are always pulled. Other images are pulled only if they are not on the node.
@@ -263,7 +264,7 @@ function defaultVolume(volume: Volume): Volume {
 
 function defaultProjected(input: NonNullable<Volume['projected']>): NonNullable<Volume['projected']> {
   const projected = fillDefaults(input, { defaultMode: DEFAULT_FILE_MODE })
-  const sources = mapShared(projected.sources ?? [], (source) =>
+  const sources = mapCopyOnWrite(projected.sources ?? [], (source) =>
     source.serviceAccountToken === undefined
       ? withField(source, 'downwardAPI', source.downwardAPI && defaultDownwardAPI(source.downwardAPI))
       : withField(

@@ -95,6 +95,7 @@ export function validateFieldRef(
   if (apiVersion === '') return [required(path.child('apiVersion'))]
   const errorPath = path.child('fieldPath')
   if (fieldPath === '') return [required(errorPath)]
+  // Splits `metadata.labels['app']` into `metadata.labels` and `app`.
   const [, field = fieldPath, subscript] = /^(.*)\['([^']*)'\]$/.exec(fieldPath) ?? []
   const isKnownField = ENV_FIELDS.includes(fieldPath) || NON_ENV_FIELDS.includes(field)
   if (apiVersion !== 'v1' || !isKnownField) {
@@ -122,7 +123,9 @@ export function validateResourceFieldRef(
   const canonicalDivisor = canonicalizeQuantity(String(divisor)) ?? '0'
   const resourceName = isHugePages ? 'hugepages' : resource.replace(/^\w+\./, '')
   const supported = resourceName === 'cpu' ? '1m and 1' : BYTE_DIVISORS
-  if (canonicalDivisor === '0' || supported.split(/, | and /).includes(canonicalDivisor)) return []
+  const isUnset = canonicalDivisor === '0'
+  const supportedDivisors = supported.split(/, | and /)
+  if (isUnset || supportedDivisors.includes(canonicalDivisor)) return []
   const name = resourceName === 'ephemeral-storage' ? 'local ephemeral storage' : resourceName
   const detail = `only divisor's values ${supported} are supported with the ${name} resource`
   return [invalid(path.child('divisor'), resource, detail)]

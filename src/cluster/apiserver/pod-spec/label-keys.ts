@@ -3,7 +3,7 @@
 // kubernetes/pkg/registry/core/pod.
 import { getOwn } from '../../../simulator/json.ts'
 import type { LabelSelector, Labels, PodSpec } from '../../api/objects.ts'
-import { mapShared, withField } from '../strategy/defaulting.ts'
+import { mapCopyOnWrite, withField } from '../strategy/defaulting.ts'
 
 const REQUIRED_TERMS = 'requiredDuringSchedulingIgnoredDuringExecution'
 const PREFERRED_TERMS = 'preferredDuringSchedulingIgnoredDuringExecution'
@@ -24,7 +24,7 @@ export function applyLabelKeys(spec: PodSpec, labels: Labels = {}): PodSpec {
     const preferredTerms = podAffinity[PREFERRED_TERMS]
     const preferences =
       preferredTerms &&
-      mapShared(preferredTerms, (preference) =>
+      mapCopyOnWrite(preferredTerms, (preference) =>
         withField(
           preference,
           'podAffinityTerm',
@@ -34,7 +34,7 @@ export function applyLabelKeys(spec: PodSpec, labels: Labels = {}): PodSpec {
     const terms = withField(
       podAffinity,
       REQUIRED_TERMS,
-      podAffinity[REQUIRED_TERMS] && mapShared(podAffinity[REQUIRED_TERMS], resolve),
+      podAffinity[REQUIRED_TERMS] && mapCopyOnWrite(podAffinity[REQUIRED_TERMS], resolve),
     )
     affinity = withField(affinity, kind, withField(terms, PREFERRED_TERMS, preferences))
   }
@@ -42,7 +42,7 @@ export function applyLabelKeys(spec: PodSpec, labels: Labels = {}): PodSpec {
   return withField(
     specWithAffinity,
     'topologySpreadConstraints',
-    constraints && mapShared(constraints, resolve),
+    constraints && mapCopyOnWrite(constraints, resolve),
   )
 }
 

@@ -139,10 +139,9 @@ function validateLabelKeys(term: WithLabelKeys, path: FieldPath): FieldError[] {
   term.matchLabelKeys?.forEach((key, index) => {
     // One expression for the key is allowed, because `applyLabelKeys` has already added it to a Pod's
     // selector.
-    if (
-      matchExpressions.filter((expression) => expression.key === key).length >
-      (hasOwn(matchLabels, key) ? 0 : 1)
-    )
+    const maxExpressions = hasOwn(matchLabels, key) ? 0 : 1
+    const expressionCount = matchExpressions.filter((expression) => expression.key === key).length
+    if (expressionCount > maxExpressions)
       errors.push(invalid(path.index(index), key, 'exists in both matchLabelKeys and labelSelector'))
     if (!mismatchKeys.has(key)) return
     const detail = 'exists in both matchLabelKeys and mismatchLabelKeys'

@@ -96,9 +96,8 @@ const REQUIRED_TERMS = 'requiredDuringSchedulingIgnoredDuringExecution'
 
 /** An update can only append requirements to the required node affinity terms of a gated Pod. */
 function validateTermsUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
-  const [terms = [], oldTerms = []] = [spec, old].map(
-    ({ affinity }) => affinity?.nodeAffinity?.[REQUIRED_TERMS]?.nodeSelectorTerms,
-  )
+  const terms = spec.affinity?.nodeAffinity?.[REQUIRED_TERMS]?.nodeSelectorTerms ?? []
+  const oldTerms = old.affinity?.nodeAffinity?.[REQUIRED_TERMS]?.nodeSelectorTerms ?? []
   const path = SPEC.child('affinity', 'nodeAffinity', REQUIRED_TERMS, 'nodeSelectorTerms')
   if (oldTerms.length === 0) return []
   if (terms.length !== oldTerms.length)
@@ -183,12 +182,8 @@ export function validatePodStatusUpdate(pod: Pod, old: Pod): FieldError[] {
   const oldStatuses = old.status.containerStatuses ?? []
   pod.status.containerStatuses?.forEach((status, index) => {
     const previous = oldStatuses.find((candidate) => candidate.name === status.name)
-    if (
-      previous === undefined ||
-      !isPermanentlyTerminated(previous, old.spec) ||
-      status.state?.terminated !== undefined
-    )
-      return
+    const mustStayTerminated = previous !== undefined && isPermanentlyTerminated(previous, old.spec)
+    if (!mustStayTerminated || status.state?.terminated !== undefined) return
     const path = STATUS.child('containerStatuses').index(index).child('state')
     errors.push(forbidden(path, 'may not be transitioned to non-terminated state'))
   })

@@ -183,13 +183,14 @@ export function validatePodClaims(claims: readonly PodClaim[], path: FieldPath):
     claims,
     path,
     ({ name, resourceClaimName: claim, resourceClaimTemplateName: template }, claimPath) => {
+      const hasBothOrNeither = (claim === undefined) === (template === undefined)
       const detail =
         claim === undefined
           ? 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'
           : 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified'
       return [
         ...validateRequiredFormat(name, isDNS1123Label, claimPath.child('name')),
-        ...((claim === undefined) === (template === undefined) ? [invalid(claimPath, name, detail)] : []),
+        ...(hasBothOrNeither ? [invalid(claimPath, name, detail)] : []),
         ...validateFormatIfSet(claim, isDNS1123Subdomain, claimPath.child('resourceClaimName')),
         ...validateFormatIfSet(template, isDNS1123Subdomain, claimPath.child('resourceClaimTemplateName')),
       ]
@@ -222,7 +223,8 @@ export function aggregateContainerRequests(
   let peak = longRunningTotal
   for (const [index, { resources, restartPolicy }] of allContainers.entries()) {
     const sum = addQuantities(longRunningTotal, mustParseQuantity(resources?.requests?.[name] ?? '0'))
-    if (index >= initContainers.length || restartPolicy === 'Always') longRunningTotal = sum
+    const isRegularOrSidecar = index >= initContainers.length || restartPolicy === 'Always'
+    if (isRegularOrSidecar) longRunningTotal = sum
     if (compareQuantities(sum, peak) > 0) peak = sum
   }
   return peak

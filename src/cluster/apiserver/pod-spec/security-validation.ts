@@ -147,13 +147,9 @@ function validateProfile(
   if (profile === undefined) return []
   const { type, localhostProfile: file } = profile
   const profilePath = path.child('localhostProfile')
+  const fieldName = securityModule === 'seccomp' ? 'seccompProfile' : 'appArmorProfile'
   const errors = isBlank(type)
-    ? [
-        required(
-          path.child('type'),
-          `type is required when ${securityModule === 'seccomp' ? securityModule : 'appArmor'}Profile is set`,
-        ),
-      ]
+    ? [required(path.child('type'), `type is required when ${fieldName} is set`)]
     : validateEnumIfSet(type, PROFILE_TYPES, path.child('type'))
   if (securityModule === 'AppArmor' && errors.length > 0) return errors
   if (type !== 'Localhost')

@@ -83,6 +83,7 @@ function validatePodSpec(spec: PodSpec, path: FieldPath, isPod: boolean): FieldE
   addErrors(errors, validateTolerations(spec.tolerations ?? [], path.child('tolerations')))
   addErrors(errors, validateHostAliases(spec, path.child('hostAliases')))
   addErrors(errors, validateNames(spec, ['priorityClassName', 'runtimeClassName'], isDNS1123Subdomain, path))
+  // `validateNames` skips empty names, but an empty `runtimeClassName` is invalid.
   if (spec.runtimeClassName === '')
     addErrors(errors, validateFormat('', isDNS1123Subdomain, path.child('runtimeClassName')))
   if (spec.overhead !== undefined)

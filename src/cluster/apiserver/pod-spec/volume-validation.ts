@@ -62,6 +62,8 @@ const VOLUME_SOURCES = [
   'ephemeral',
   'image',
 ]
+const MIN_TOKEN_SECONDS = 600
+const MAX_TOKEN_SECONDS = 2 ** 32
 const MAX_MODE = 0o777
 
 /** Validates volumes and adds the valid ones to `validVolumes`. Only those can be mounted. */
@@ -195,9 +197,9 @@ function validateProjected(
     if (token === undefined) return sourceErrors
     const { expirationSeconds: seconds = 0 } = token
     const expirationPath = sourcePath.child('serviceAccountToken', 'expirationSeconds')
-    if (seconds < 600)
+    if (seconds < MIN_TOKEN_SECONDS)
       sourceErrors.push(invalid(expirationPath, seconds, 'may not specify a duration less than 10 minutes'))
-    if (seconds > 2 ** 32)
+    if (seconds > MAX_TOKEN_SECONDS)
       sourceErrors.push(
         invalid(expirationPath, seconds, 'may not specify a duration larger than 2^32 seconds'),
       )

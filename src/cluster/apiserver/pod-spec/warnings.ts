@@ -258,13 +258,12 @@ function envWarnings({ env = [] }: Container, path: FieldPath): string[] {
 }
 
 function portWarnings(spec: PodSpec, path: FieldPath): string[] {
-  const [pathsByPort, pathsByName] = [new Map<string, FieldPath>(), new Map<string, FieldPath>()]
+  const pathsByPort = new Map<string, FieldPath>()
+  const pathsByName = new Map<string, FieldPath>()
   const warnings: string[] = []
   for (const [{ ports = [] }, containerPath] of listContainersWithPaths(spec, path))
-    for (const [
-      index,
-      { name = '', hostPort = 0, containerPort, protocol, hostIP = '' },
-    ] of ports.entries()) {
+    for (const [index, port] of ports.entries()) {
+      const { name = '', hostPort = 0, containerPort, protocol, hostIP = '' } = port
       const fieldPath = containerPath.child('ports').index(index)
       const portKey = [containerPort, protocol, hostIP, hostPort].join()
       if (hostIP !== '' && hostPort === 0)

@@ -13,11 +13,15 @@ import type { Status } from '../../api/status.ts'
 import { internalServerError, invalidObject } from '../../api/status.ts'
 import { hasNodePorts, needsHealthCheck } from '../kinds/service/service-types.ts'
 
+const packIPv4 = (a: number, b: number, c: number, d: number): number => ((a * 256 + b) * 256 + c) * 256 + d
+
 /** The Service CIDR is 10.96.0.0/12. Its first usable address belongs to the `kubernetes` Service. */
-const SERVICE_CIDR_BASE = 10 * 16_777_216 + 96 * 65_536
+const SERVICE_CIDR_BASE = packIPv4(10, 96, 0, 0)
 const RANGE_SIZE = 1_048_576
 /** The first addresses of the range are reserved for Services that request a specific cluster IP. */
 const STATIC_BAND_SIZE = 256
+/** The rest of the range, without the broadcast address. */
+const DYNAMIC_BAND_SIZE = RANGE_SIZE - 1 - STATIC_BAND_SIZE
 export const KUBERNETES_ADDRESS = addressAtOffset(1)
 
 /**
@@ -110,10 +114,9 @@ function allocateClusterIP({ state, owner, random }: AllocationContext, service:
     const detail = `failed to allocate IP ${clusterIP}: ${error}`
     return invalidResult(service, SPEC.child('clusterIPs'), [clusterIP], detail)
   }
-  const startOffset = STATIC_BAND_SIZE + Math.floor(random() * (RANGE_SIZE - 1 - STATIC_BAND_SIZE))
+  const startIndex = Math.floor(random() * DYNAMIC_BAND_SIZE)
   for (let i = 0; i < RANGE_SIZE; i++) {
-    const offset =
-      STATIC_BAND_SIZE + ((startOffset - STATIC_BAND_SIZE + i) % (RANGE_SIZE - 1 - STATIC_BAND_SIZE))
+    const offset = STATIC_BAND_SIZE + ((startIndex + i) % DYNAMIC_BAND_SIZE)
     const address = addressAtOffset(offset)
     if (state.addresses.has(address)) continue
     state.addresses.set(address, owner)
@@ -192,11 +195,11 @@ function claimPort(
  * Returns 0 if no port is free.
  */
 function claimFreePort({ state, owner, random, portRange: { base, size } }: AllocationContext): number {
-  const reserved = countReservedPorts(size)
-  const span = size - reserved
-  const startOffset = Math.floor(random() * span)
+  const reservedCount = countReservedPorts(size)
+  const dynamicCount = size - reservedCount
+  const startOffset = Math.floor(random() * dynamicCount)
   for (let i = 0; i < size; i++) {
-    const offset = i < span ? reserved + ((startOffset + i) % span) : i - span
+    const offset = i < dynamicCount ? reservedCount + ((startOffset + i) % dynamicCount) : i - dynamicCount
     const port = base + offset
     if (state.ports.has(String(port))) continue
     state.ports.set(String(port), owner)
@@ -247,12 +250,12 @@ function getAllocations({ spec }: Service): Allocations {
 
 function addressAtOffset(offset: number): string {
   const value = SERVICE_CIDR_BASE + offset
-  return `${Math.floor(value / 16_777_216)}.${Math.floor(value / 65_536) % 256}.${Math.floor(value / 256) % 256}.${value % 256}`
+  return `${value >>> 24}.${(value >>> 16) & 0xff}.${(value >>> 8) & 0xff}.${value & 0xff}`
 }
 
 function isInRange(address: string): boolean {
   const parts = address.split('.').map(Number)
   const [a = 0, b = 0, c = 0, d = 0] = parts
-  const offset = a * 16_777_216 + b * 65_536 + c * 256 + d - SERVICE_CIDR_BASE
+  const offset = packIPv4(a, b, c, d) - SERVICE_CIDR_BASE
   return parts.length === 4 && offset > 0 && offset < RANGE_SIZE - 1
 }

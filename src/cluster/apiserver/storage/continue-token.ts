@@ -13,17 +13,26 @@ export interface ContinueToken {
 
 const VERSION = 'meta.k8s.io/v1'
 /** The encoded value for the latest revision. It can't be 0, because a token with revision 0 is invalid. */
-const LATEST_REVISION = -1
+const ENCODED_LATEST_REVISION = -1
+
+const encodeUrlSafeBase64 = (text: string): string =>
+  encodeBase64(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+
+/** Returns undefined for invalid input, which includes padding, whitespace, `+` and `/`. */
+function decodeUrlSafeBase64(text: string): string | undefined {
+  if (/[+/=\s]/.test(text)) return undefined
+  return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'))
+}
 
 export function encodeContinue({ revision, start }: ContinueToken): string {
-  const token = { v: VERSION, rv: revision === 0 ? LATEST_REVISION : revision, start: `${start}\u0000` }
-  return encodeBase64(JSON.stringify(token)).replace(/[+/=]/g, (char) => ({ '+': '-', '/': '_' })[char] ?? '')
+  const rv = revision === 0 ? ENCODED_LATEST_REVISION : revision
+  // Appending NUL gives the first possible key after `start`.
+  const token = { v: VERSION, rv, start: `${start}\u0000` }
+  return encodeUrlSafeBase64(JSON.stringify(token))
 }
 
 export function decodeContinue(text: string): ContinueToken | { readonly error: string } {
-  const decoded = /[+/=\s]/.test(text)
-    ? undefined
-    : decodeBase64(text.replace(/[-_]/g, (char) => (char === '-' ? '+' : '/')))
+  const decoded = decodeUrlSafeBase64(text)
   const value = decoded === undefined ? undefined : parseJson(decoded)
   if (!isJsonObject(value)) return { error: `${INVALID_TOKEN_MESSAGE}: illegal base64 data or JSON` }
   const { v = '', rv = 0, start = '' } = value

@@ -14,6 +14,7 @@ export interface DeleteOptions {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string }
 }
 
+const DEFAULT_GRACE_SECONDS = 30
 const ORPHAN_FINALIZER = 'orphan'
 const FOREGROUND_FINALIZER = 'foregroundDeletion'
 
@@ -70,7 +71,9 @@ function resolveGracePeriod(object: KubeObject, options: DeleteOptions): number 
   if (!isCoreObject(object, 'Pod')) return 0
   const { spec, status } = object as Pod
   if ((spec.nodeName ?? '') === '' || status.phase === 'Failed' || status.phase === 'Succeeded') return 0
-  return normalizeGracePeriod(options.gracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30)
+  return normalizeGracePeriod(
+    options.gracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS,
+  )
 }
 
 /** A negative grace period is treated as one second. */

@@ -131,11 +131,10 @@ export function* guaranteedUpdate(
       continue
     }
     if (result.next === 'put' || result.next === 'rehearse') onAttempt?.(result.object, current)
-    const rejection =
-      admission === undefined || !('objectToValidate' in result) || result.objectToValidate === undefined
-        ? null
-        : yield* admission.validate(result.objectToValidate, current)
-    if (rejection !== null) return storageError(rejection)
+    if (admission !== undefined && 'objectToValidate' in result && result.objectToValidate !== undefined) {
+      const rejection = yield* admission.validate(result.objectToValidate, current)
+      if (rejection !== null) return storageError(rejection)
+    }
     if (result.next === 'rehearse') return storageOk({ change: 'none', object: result.object })
     const skipsWrite =
       result.next === 'fail' ||
@@ -144,6 +143,7 @@ export function* guaranteedUpdate(
         !isAlwaysRewritten(key) &&
         isNoOpUpdate(result.object, current))
     if (skipsWrite) {
+      // Without a write, etcd can't detect that the attempt used a stale object, so check with a read.
       if (!isUpToDate) {
         const readResult = yield* readObject(key)
         if (!readResult.ok) return readResult

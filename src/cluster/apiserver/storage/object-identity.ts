@@ -7,6 +7,7 @@ import { generateName } from '../../api/names.ts'
 import type { KubeObject, ObjectMeta, Uid } from '../../api/objects.ts'
 import { asUid } from '../../api/objects.ts'
 
+const UINT32_RANGE = 4_294_967_296
 const HEX_CHAR_CODES: readonly number[] = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
 // cache: a buffer with the characters of at most one UID. Each call overwrites everything except the dashes.
 const uidCharCodes: number[] = Array.from({ length: 36 }, () => '-'.charCodeAt(0))
@@ -18,10 +19,11 @@ const uidCharCodes: number[] = Array.from({ length: 36 }, () => '-'.charCodeAt(0
 export function newUid(random: () => number): Uid {
   let position = 0
   for (let wordIndex = 0; wordIndex < 4; wordIndex++) {
-    const word = Math.floor(random() * 4294967296)
+    const word = Math.floor(random() * UINT32_RANGE)
     for (let byte = 0; byte < 4; byte++) {
       const byteIndex = wordIndex * 4 + byte
-      if (byteIndex === 4 || byteIndex === 6 || byteIndex === 8 || byteIndex === 10) position++
+      const followsDash = byteIndex === 4 || byteIndex === 6 || byteIndex === 8 || byteIndex === 10
+      if (followsDash) position++
       const bits = word >>> (byte * 8)
       // Each byte is written low nibble first. The first digit of byte 6 encodes the UUID version, and that
       // of byte 8 the variant.
@@ -115,6 +117,7 @@ export function buildMetaForUpdate(meta: ObjectMeta, old: ObjectMeta, dryRun: bo
 function canReuseMeta(meta: ObjectMeta): boolean {
   if (meta.deletionTimestamp !== undefined) return false
   if (meta.generateName === undefined) return true
+  // `buildMetaForUpdate` moves `generateName` to the end.
   let lastField = ''
   for (const field in meta) if (field !== 'resourceVersion') lastField = field
   return lastField === 'generateName'

@@ -66,13 +66,11 @@ export function* commit(
     return { outcome: 'failed', status: internalServerError('unexpected answer from etcd') }
   if (result.succeeded) return { outcome: 'done', revision: response.revision, value }
   const { kv } = result
-  const allocationRevision = observedRevision === null ? 0 : readAllocationRevision(response.result)
-  if (
-    observedRevision !== null &&
-    allocationRevision > observedRevision &&
-    (kv?.modRevision ?? 0) === expectedRevision
-  )
-    return { outcome: 'overtaken', revision: allocationRevision }
+  const isObjectUnchanged = (kv?.modRevision ?? 0) === expectedRevision
+  if (observedRevision !== null && isObjectUnchanged) {
+    const allocationRevision = readAllocationRevision(response.result)
+    if (allocationRevision > observedRevision) return { outcome: 'overtaken', revision: allocationRevision }
+  }
   return { outcome: 'changed', kv }
 }
 
@@ -179,6 +177,11 @@ export function* readObject(key: string): Task<StorageResult<KubeObject | null>>
   return storageOk(kv === null ? null : objectOf(kv))
 }
 
+/** As a `limit`, requests all objects. */
+export const NO_LIMIT = 0
+/** As a `revision`, requests the latest state. */
+export const LATEST_REVISION = 0
+
 export interface StoredPage {
   readonly kvs: readonly KeyValue[]
   readonly revision: number
@@ -214,7 +217,8 @@ export function* readPage(
     )
   if (response.result.op !== 'range') return storageError(internalServerError('unexpected answer from etcd'))
   const { kvs, more, count } = response.result
-  return storageOk({ kvs, more, count, revision: revision === 0 ? response.revision : revision })
+  const pageRevision = revision === LATEST_REVISION ? response.revision : revision
+  return storageOk({ kvs, more, count, revision: pageRevision })
 }
 
 /** The error includes a token that continues the list at the latest revision. */
@@ -222,7 +226,7 @@ function continueExpiredError(afterKey: string): Status {
   const status = resourceExpired(
     'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.',
   )
-  return { ...status, metadata: { continue: encodeContinue({ revision: 0, start: afterKey }) } }
+  return { ...status, metadata: { continue: encodeContinue({ revision: LATEST_REVISION, start: afterKey }) } }
 }
 
 /** Gets the current etcd revision with a quorum read. */

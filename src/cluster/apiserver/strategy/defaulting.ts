@@ -30,7 +30,7 @@ export function withField<T extends object, K extends keyof T>(
 }
 
 /** Like `Array.map`, but returns the same array if no item changes. */
-export function mapShared<T>(list: readonly T[], map: (item: T) => T): readonly T[] {
+export function mapCopyOnWrite<T>(list: readonly T[], map: (item: T) => T): readonly T[] {
   let copy: T[] | undefined
   list.forEach((item, index) => {
     const mapped = map(item)

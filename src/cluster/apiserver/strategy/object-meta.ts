@@ -159,7 +159,7 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: Fi
 /** Returns the version part of `apiVersion`, or an empty string if it is malformed. */
 function versionOf(apiVersion = ''): string {
   const slash = apiVersion.indexOf('/')
-  const hasSecondSlash = apiVersion.indexOf('/', slash + 1) > slash && slash >= 0
+  const hasSecondSlash = apiVersion.includes('/', slash + 1)
   return hasSecondSlash ? '' : apiVersion.slice(slash + 1)
 }
 

@@ -16,9 +16,10 @@ import { canEvictUnhealthyPod } from '../kinds/pod-disruption-budget/definition.
 import type { ResourceCall } from '../requests/request.ts'
 import { createResourceCall, reject, requestTimestamp } from '../requests/request.ts'
 import { getServedKind } from '../served-kinds/served-kinds.ts'
-import { readObject } from '../storage/storage.ts'
+import { NO_LIMIT, readObject } from '../storage/storage.ts'
 import { updateObject } from '../verbs/update.ts'
 
+const STALE_BUDGET_RETRY_SECONDS = 10
 const BUDGETS = getServedKind(formatGroupResource(DISRUPTION_BUDGETS))
 
 /**
@@ -29,7 +30,7 @@ export function* checkAndDecrementBudget(call: ResourceCall, dryRun: boolean): T
   const { namespace } = call.route
   const parsedSelection = parseSelection(BUDGETS, namespace, {})
   if ('failure' in parsedSelection) return
-  const { items } = yield* listFromCache(BUDGETS.id, parsedSelection.selection, 0)
+  const { items } = yield* listFromCache(BUDGETS.id, parsedSelection.selection, NO_LIMIT)
   if (items.length === 0) return
   const readResult = yield* readObject(call.route.etcdKey)
   const pod = readResult.ok ? (readResult.value as Pod | null) : null
@@ -63,7 +64,7 @@ function recordDisruption(call: ResourceCall, current: KubeObject, pod: Pod): Ku
   const { name, generation = 0 } = metadata
   if ((status.observedGeneration ?? 0) < generation) {
     const cause = `The disruption budget ${name} is still being processed by the server.`
-    return reject(tooManyEvictions(cause, 10))
+    return reject(tooManyEvictions(cause, STALE_BUDGET_RETRY_SECONDS))
   }
   const { desiredHealthy, currentHealthy, disruptionsAllowed: allowed } = status
   if (allowed === 0) {

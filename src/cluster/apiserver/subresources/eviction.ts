@@ -31,12 +31,12 @@ export function* evict(call: ResourceCall): Task<HttpResponse> {
   yield* checkAndDecrementBudget(call, dryRun)
   if (dryRun) yield* deleteObject(toDeleteCall(rawOptions))
   else {
-    const { resourceVersion } = (yield* addDisruptionCondition(call, options)).metadata
-    const { preconditions } = options
-    const updatedPreconditions = preconditions?.resourceVersion === undefined ? {} : { resourceVersion }
-    yield* deleteObject(
-      toDeleteCall({ ...options, preconditions: { ...preconditions, ...updatedPreconditions } }),
-    )
+    const updatedPod = yield* addDisruptionCondition(call, options)
+    // That write checked the client's `resourceVersion` precondition and made it stale.
+    const preconditions = { ...options.preconditions }
+    if (preconditions.resourceVersion !== undefined)
+      preconditions.resourceVersion = updatedPod.metadata.resourceVersion
+    yield* deleteObject(toDeleteCall({ ...options, preconditions }))
   }
   return createdStatusResponse()
 }

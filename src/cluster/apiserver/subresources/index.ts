@@ -54,9 +54,8 @@ export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null>
     case 'eviction':
       return verb === 'create' ? yield* evict(call) : reject(methodNotAllowed())
     case 'proxy':
-      return yield* isCoreKind(definition, 'Node')
-        ? proxyToNode(call)
-        : (yield* getApiserverModule()).serveProxy(call)
+      if (isCoreKind(definition, 'Node')) return yield* proxyToNode(call)
+      return yield* (yield* getApiserverModule()).serveProxy(call)
     case 'finalize':
       return verb === 'update' ? yield* finalize(call) : reject(methodNotAllowed())
     case 'token':

@@ -35,20 +35,14 @@ export function* handleScale(call: ResourceCall): Task<HttpResponse> {
         return reject(missingReplicasError(definition.scale))
       return respond(buildScale(readResult.value, definition.scale))
     }
-    case 'update':
-      return respond(
-        buildScale(
-          yield* updateReplicas(call, definition.scale, () => call.request.body as Json),
-          definition.scale,
-        ),
-      )
-    case 'patch':
-      return respond(
-        buildScale(
-          yield* updateReplicas(call, definition.scale, (current) => patchScale(call, current)),
-          definition.scale,
-        ),
-      )
+    case 'update': {
+      const updated = yield* updateReplicas(call, definition.scale, () => call.request.body as Json)
+      return respond(buildScale(updated, definition.scale))
+    }
+    case 'patch': {
+      const patched = yield* updateReplicas(call, definition.scale, (current) => patchScale(call, current))
+      return respond(buildScale(patched, definition.scale))
+    }
     default:
       return reject(pathNotFound())
   }

@@ -128,12 +128,13 @@ function handleCommand(state: FakeEtcdState, { message }: Delivery<FakeMessage>,
   if (message.type === 'reset') state.watches = state.watches.filter((watch) => watch.client !== message.peer)
 }
 
+const isInWatchRange = (watch: Watch, { key }: KeyValue): boolean => key >= watch.key && key < watch.end
+
 function resendLastEvent({ disk, watches }: FakeEtcdState, context: Context): void {
   const last = disk.history.get(disk.history.maxKey() ?? '')
   if (last === undefined) return
   for (const watch of watches) {
-    if (last.kv.key >= watch.key && last.kv.key < watch.end)
-      notifyWatch(watch, disk.revision, [last], context)
+    if (isInWatchRange(watch, last.kv)) notifyWatch(watch, disk.revision, [last], context)
   }
 }
 
@@ -160,7 +161,7 @@ function handleRequest(
   else context.send(client, response)
   if (events.length === 0 || state.withheld) return
   for (const watch of state.watches) {
-    const matchingEvents = events.filter(({ kv }) => kv.key >= watch.key && kv.key < watch.end)
+    const matchingEvents = events.filter(({ kv }) => isInWatchRange(watch, kv))
     if (matchingEvents.length > 0) notifyWatch(watch, state.disk.revision, matchingEvents, context)
   }
 }
@@ -206,8 +207,7 @@ function openWatch(
   const missedEvents: EtcdEvent[] = []
   disk.history.forEachPair((_key, event) => {
     const { kv } = event
-    if (kv.modRevision >= request.startRevision && kv.key >= watch.key && kv.key < watch.end)
-      missedEvents.push(event)
+    if (kv.modRevision >= request.startRevision && isInWatchRange(watch, kv)) missedEvents.push(event)
   })
   if (missedEvents.length > 0) notifyWatch(watch, disk.revision, missedEvents, context)
 }

@@ -135,11 +135,13 @@ export function* createNew(call: ResourceCall, submitted: KubeObject): Task<Kube
       return value
     }
     yield* releaseAllocations(call, object)
+    // Another apiserver has allocated Service addresses. Catch up with it, then allocate again.
     if (!writeResult.ok && writeResult.conflictRevision !== undefined) {
       yield* waitUntilFresh(call.served.id, writeResult.conflictRevision)
       continue
     }
     if (!writeResult.ok) return yield* rejectInPhaseStep(call, 'storage', writeResult.status)
+    // The only remaining case is that the name is already in use.
     const isNameGenerated = draft.admitted.metadata.name === ''
     if (isNameGenerated && attempt++ < MAX_NAME_ATTEMPTS) continue
     const { name } = object.metadata
@@ -211,11 +213,10 @@ function prepareDraft(
   const metadata = buildMetaForCreate(admitted.metadata, systemFields, call.dryRun)
   // A retry with a new generated name or new Service addresses reuses the admitted object, so it is mutated
   // in place only if no retry is possible.
-  const isFinalAttempt =
-    admitted.metadata.name !== '' && !(state.hasPeers && isCoreKind(definition, 'Service'))
-  const initialized = definition.prepareForCreate(
-    (isFinalAttempt ? assignOrCopy : shallowMerge)(admitted, { metadata }),
-  )
+  const mayRetryAllocation = state.hasPeers && isCoreKind(definition, 'Service')
+  const isFinalAttempt = admitted.metadata.name !== '' && !mayRetryAllocation
+  const applyFields = isFinalAttempt ? assignOrCopy : shallowMerge
+  const initialized = definition.prepareForCreate(applyFields(admitted, { metadata }))
   const prepared = withRequester(state, call, initialized)
   validateNew(context, call, prepared)
   // Validate before allocating Service addresses, so that a rejection has nothing to release.

@@ -49,8 +49,8 @@ export function* deleteObject(originalCall: ResourceCall): Task<HttpResponse> {
   yield* admitDeletion(call)
   const outcome = yield* remove(call, options)
   const { definition } = call
-  if (!outcome.isRemoved || (definition.group === '' && KINDS_RETURNING_OBJECT.includes(definition.kind)))
-    return respond(outcome.object)
+  const returnsDeletedObject = definition.group === '' && KINDS_RETURNING_OBJECT.includes(definition.kind)
+  if (!outcome.isRemoved || returnsDeletedObject) return respond(outcome.object)
   const { name, uid } = outcome.object.metadata
   const group = definition.group === '' ? {} : { group: definition.group }
   return respond(success({ name, ...group, kind: definition.resource, uid }))
@@ -199,7 +199,7 @@ export function* deleteCollection(originalCall: ResourceCall): Task<HttpResponse
     try {
       deletedObjects.push((yield* remove(itemCall, options)).object)
     } catch (error) {
-      // Another client has deleted the object first.
+      // NotFound is ignored, because it means that another client deleted the object first.
       if (!(error instanceof Rejection) || error.status.reason !== 'NotFound') throw error
     }
   }

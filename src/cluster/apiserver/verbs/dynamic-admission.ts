@@ -26,7 +26,7 @@ import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
 import { newUid } from '../storage/object-identity.ts'
 import type { StorageResult } from '../storage/storage.ts'
-import { readObject, readPage } from '../storage/storage.ts'
+import { LATEST_REVISION, readObject, readPage } from '../storage/storage.ts'
 import { buildScale } from '../strategy/scale-view.ts'
 import { forEachObjectWithPrefix, getCachedObject } from '../watch-cache/watch-cache.ts'
 
@@ -88,7 +88,7 @@ function* validateByPolicies(call: ResourceCall, input: AdmissionInput): Task<St
       call.warnings.push(...warnings)
       return rejection
     }
-    const page = yield* readPage(getServedKind(missingKind).prefix, '', '', MAX_PARAMETERS, 0)
+    const page = yield* readPage(getServedKind(missingKind).prefix, '', '', MAX_PARAMETERS, LATEST_REVISION)
     if (!page.ok) return page.status
     paramsByKind = new Map([...paramsByKind, [missingKind, page.value.kvs.map(objectOf)]])
   }
@@ -147,12 +147,12 @@ export function* runMutatingWebhooks<T extends KubeObject | null>(
     for (const [i, { call: webhook }] of requests.entries()) {
       // The second pass reinvokes a webhook with `reinvocationPolicy: IfNeeded` if a later webhook changed
       // the object.
-      if (pass === 2 && (!webhook.reinvokeIfNeeded || i >= lastMutationIndex)) continue
+      const needsReinvocation = webhook.reinvokeIfNeeded && i < lastMutationIndex
+      if (pass === 2 && !needsReinvocation) continue
+      // Rebuild the request, because an earlier webhook may have changed the object and whether it matches.
       const currentRequests = yield* buildWebhookRequests(call, 'mutating', { ...input, object })
-      const webhookRequest =
-        'rejection' in currentRequests
-          ? undefined
-          : currentRequests.find((candidate) => candidate.call.name === webhook.name)
+      if ('rejection' in currentRequests) continue
+      const webhookRequest = currentRequests.find((candidate) => candidate.call.name === webhook.name)
       if (webhookRequest === undefined) continue
       const [response = { error: '' }] = yield* callWebhooks([webhookRequest])
       const {

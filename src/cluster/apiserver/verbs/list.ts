@@ -20,7 +20,7 @@ import type { ResourceCall } from '../requests/request.ts'
 import { recordPhaseStep, reject, rejectInPhaseStep } from '../requests/request.ts'
 import type { ContinueToken } from '../storage/continue-token.ts'
 import { decodeContinue, encodeContinue } from '../storage/continue-token.ts'
-import { readCurrentRevision, readObject, readPage } from '../storage/storage.ts'
+import { LATEST_REVISION, NO_LIMIT, readCurrentRevision, readObject, readPage } from '../storage/storage.ts'
 import { checkReinitializing } from './reinitializing-cache.ts'
 
 export function* get(call: ResourceCall): Task<HttpResponse> {
@@ -71,9 +71,10 @@ export function* list(call: ResourceCall): Task<HttpResponse> {
   // A limit of 0 or less means no limit.
   const limit = Math.max(parseIntegerOption(query.limit) ?? 0, 0)
   const token = query.continue ?? ''
+  const listFirstPage = call.served.cached ? listCachedKind : listFromStore
   const listResult =
     token === ''
-      ? yield* (call.served.cached ? listCachedKind : listFromStore)(call, parsed.selection, limit)
+      ? yield* listFirstPage(call, parsed.selection, limit)
       : yield* listFromToken(call, parsed.selection, limit, token)
   yield* recordPhaseStep(call, 'storage', () => [
     `${listResult.items.length} objects at revision ${listResult.revision}`,
@@ -108,7 +109,7 @@ function* listCachedKind(call: ResourceCall, selection: Selection, limit: number
   }
   if (requested === undefined) return yield* listConsistent(call, selection, limit)
   // `resourceVersion=0` ignores the limit, because a list from the cache puts no load on etcd.
-  if (requested === 0) return yield* listFromCache(id, selection, 0)
+  if (requested === 0) return yield* listFromCache(id, selection, NO_LIMIT)
   yield* waitForVersion(call, requested)
   if (needsExactVersion(call, limit))
     return yield* listPages(call, selection, limit, { revision: requested, start: '' })
@@ -127,7 +128,7 @@ function needsExactVersion({ request: { query } }: ResourceCall, limit: number):
 /** Lists directly from etcd, for a kind whose watch cache is missing or unavailable. */
 function* listFromStore(call: ResourceCall, selection: Selection, limit: number): Task<ListedObjects> {
   const requested = parseRequestedVersion(call) ?? 0
-  const revision = needsExactVersion(call, limit) ? requested : 0
+  const revision = needsExactVersion(call, limit) ? requested : LATEST_REVISION
   const listResult = yield* listPages(call, selection, limit, { revision, start: '' })
   if (listResult.revision >= requested) return listResult
   return yield* rejectInPhaseStep(call, 'storage', tooLargeResourceVersion(requested, listResult.revision))
@@ -143,7 +144,7 @@ export function* listConsistent(call: ResourceCall, selection: Selection, limit 
     const revision = yield* fetchLatestRevision(call)
     if ((yield* waitUntilFresh(id, revision)) >= revision) return yield* listFromCache(id, selection, limit)
   }
-  return yield* listPages(call, selection, limit, { revision: 0, start: '' })
+  return yield* listPages(call, selection, limit, { revision: LATEST_REVISION, start: '' })
 }
 
 const hasSelector = ({ request: { query } }: ResourceCall): boolean =>
@@ -190,7 +191,8 @@ function* listPages(
       position = { revision, start: lastKey }
       if (!matchesSelection(selection, served, object)) continue
       items.push(object)
-      if (limit > 0 && items.length === limit && (more || index < kvs.length - 1)) {
+      const hasMoreKeys = more || index < kvs.length - 1
+      if (limit > 0 && items.length === limit && hasMoreKeys) {
         return { items, revision, continuation: { lastKey, remaining: count - index - 1 } }
       }
     }

@@ -180,15 +180,14 @@ function attemptUpdate(
   const request = buildAdmissionRequest(call, 'UPDATE', merged, current)
   const admitted = runMutatingPhase(state, context, call, request, lookupResults)
   if ('lookupKey' in admitted) return { next: 'ask', key: admitted.lookupKey }
-  const admittedObject = admitted.object ?? merged
-  const webhookResult = hasMutatingWebhooks(state) ? lookupResults.get(mutationResultKey(current)) : undefined
-  if (webhookResult === undefined && hasMutatingWebhooks(state))
-    return { next: 'change', object: admittedObject, key: mutationResultKey(current) }
-  const prepared = prepare(
-    call,
-    (webhookResult?.ok === true ? webhookResult.value : null) ?? admittedObject,
-    current,
-  )
+  let admittedObject = admitted.object ?? merged
+  if (hasMutatingWebhooks(state)) {
+    const key = mutationResultKey(current)
+    const webhookResult = lookupResults.get(key)
+    if (webhookResult === undefined) return { next: 'change', object: admittedObject, key }
+    if (webhookResult.ok && webhookResult.value !== null) admittedObject = webhookResult.value
+  }
+  const prepared = prepare(call, admittedObject, current)
   validateUpdate(context, call, prepared, current)
   const allocated = withAddresses(state, context, call, prepared, current)
   const object = setManagers(allocated, managers ?? computeManagersOnUpdate(call, current, prepared))

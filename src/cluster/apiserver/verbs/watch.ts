@@ -20,7 +20,7 @@ import { parseSelection } from '../http/selection.ts'
 import { negotiateForm } from '../http/table.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { recordPhaseStep, reject, rejectInPhaseStep } from '../requests/request.ts'
-import { readCurrentRevision, readPage } from '../storage/storage.ts'
+import { LATEST_REVISION, NO_LIMIT, readCurrentRevision, readPage } from '../storage/storage.ts'
 import type { ObjectForm } from '../watch-cache/watcher.ts'
 import { checkReinitializing } from './reinitializing-cache.ts'
 
@@ -98,7 +98,8 @@ function* readStoredObjects(
   call: ResourceCall,
   { namespace }: Selection,
 ): Task<{ readonly objects: readonly KubeObject[]; readonly revision: number }> {
-  const page = yield* readPage(call.served.prefix, namespace === '' ? '' : `${namespace}/`, '', 0, 0)
+  const namespacePrefix = namespace === '' ? '' : `${namespace}/`
+  const page = yield* readPage(call.served.prefix, namespacePrefix, '', NO_LIMIT, LATEST_REVISION)
   if (!page.ok) return yield* rejectInPhaseStep(call, 'storage', page.status)
   return { objects: page.value.kvs.map(objectOf), revision: page.value.revision }
 }

@@ -20,11 +20,12 @@ import { getServedKind } from '../served-kinds/served-kinds.ts'
 import { respondWithVirtualObjects } from './respond-virtual.ts'
 
 const SUMMARY_REQUEST = { method: 'GET', path: '/stats/summary', query: {}, headers: {} } as const
+const NANOCORES_PER_MILLICORE = 1_000_000
 const WINDOW = '15s'
 
 const formatUsage = (stats: Parameters<typeof toUsage>[0]): object => {
   const { cpu, memory } = toUsage(stats)
-  return { cpu: `${Math.round(cpu * 1_000_000)}n`, memory: `${Math.floor(memory / 1024)}Ki` }
+  return { cpu: `${Math.round(cpu * NANOCORES_PER_MILLICORE)}n`, memory: `${Math.floor(memory / 1024)}Ki` }
 }
 
 export function* readMetrics(call: ResourceCall): Task<HttpResponse> {

@@ -14,9 +14,8 @@ export function* respondWithVirtualObjects(
   items: readonly KubeObject[],
 ): Task<HttpResponse> {
   const { route, definition } = call
+  if (route.verb !== 'get') return yield* listResponse(call, { items, revision: 0, continuation: null })
   const object = items.find(({ metadata }) => metadata.name === route.name)
-  if (route.verb === 'get' && object === undefined) return reject(notFound(definition, route.name))
-  return route.verb === 'get' && object !== undefined
-    ? yield* respondObject(call, object)
-    : yield* listResponse(call, { items, revision: 0, continuation: null })
+  if (object === undefined) return reject(notFound(definition, route.name))
+  return yield* respondObject(call, object)
 }

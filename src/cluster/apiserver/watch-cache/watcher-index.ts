@@ -61,7 +61,9 @@ function findIndexForKey(watchers: IndexedWatchers, key: string): CowMap<readonl
  * separator, whereas a client name cannot.
  */
 function parseIndexedValue(key: string): string {
-  return key.slice(1, key.lastIndexOf(SEPARATOR, key.lastIndexOf(SEPARATOR) - 1))
+  const idSeparatorIndex = key.lastIndexOf(SEPARATOR)
+  const clientSeparatorIndex = key.lastIndexOf(SEPARATOR, idSeparatorIndex - 1)
+  return key.slice(1, clientSeparatorIndex)
 }
 
 export function findWatcher(watchers: IndexedWatchers, key: string): Watcher | undefined {
@@ -83,7 +85,8 @@ export function putWatcher(watchers: IndexedWatchers, watcher: Watcher): void {
   const list = map.get(value) ?? []
   const nextIndex = list.findIndex((existing) => existing.key >= key)
   const insertIndex = nextIndex < 0 ? list.length : nextIndex
-  map.set(value, Object.freeze(list.toSpliced(insertIndex, list[insertIndex]?.key === key ? 1 : 0, watcher)))
+  const replacedCount = list[insertIndex]?.key === key ? 1 : 0
+  map.set(value, Object.freeze(list.toSpliced(insertIndex, replacedCount, watcher)))
 }
 
 export function dropWatcher(watchers: IndexedWatchers, key: string): void {

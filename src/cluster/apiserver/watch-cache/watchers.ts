@@ -31,6 +31,7 @@ export function dispatchEvent(
   const { watchers } = cache
   const { byObject, byTrigger } = watchers
   const views = new EventViews(event, served, context.now)
+  // The two booleans are `matches` and `matchedBefore`. Only a trigger value can change in an update.
   notifyWatchers(getUnindexedWatchers(watchers), true, true, views, watchers, context)
   if (byObject.size > 0) notifyWatchers(byObject.get(event.key), true, true, views, watchers, context)
   if (byTrigger.size === 0 || served.trigger === undefined) return

@@ -148,6 +148,7 @@ export function handleCacheWatchResponse(
     return
   }
   processEvents(state, cache, message, context)
+  // The events have already advanced the revision, so this call only serves the waiting reads.
   advanceRevision(cache, cache.revision, context, resumeTask)
 }
 

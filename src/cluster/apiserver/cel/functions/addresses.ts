@@ -20,6 +20,7 @@ interface Network extends Address {
 type Ip = OpaqueValue<Address>
 type Cidr = OpaqueValue<Network>
 
+const CONSECUTIVE_ZERO_GROUPS = /(?:^|(?<=:))0(?::0)+(?=:|$)/g
 const HAS_LEADING_ZERO = /(?:^|\.)0[0-9]/
 
 function tryParseAddress(text: string): Address | undefined {
@@ -35,8 +36,8 @@ function tryParseAddress(text: string): Address | undefined {
       : `${text.slice(0, -tail.length)}${(embeddedIpv4 >> 16n).toString(16)}:${(embeddedIpv4 & 0xffffn).toString(16)}`
   const [before = '', after] = hexText.split('::')
   const [head, end] = [splitGroups(before), splitGroups(after ?? '')]
-  const gap = after === undefined ? 0 : 8 - head.length - end.length
-  const allGroups = [...head, ...Array.from({ length: gap }, () => '0'), ...end]
+  const omittedGroupCount = after === undefined ? 0 : 8 - head.length - end.length
+  const allGroups = [...head, ...Array.from({ length: omittedGroupCount }, () => '0'), ...end]
   return { bits: 128, number: allGroups.reduce((sum, group) => (sum << 16n) | BigInt(`0x${group}`), 0n) }
 }
 
@@ -46,11 +47,11 @@ function formatAddress({ bits, number }: Address): string {
   const groups = Array.from({ length: 8 }, (_, index) =>
     ((number >> BigInt(112 - index * 16)) & 0xffffn).toString(16),
   )
-  const zeroRuns = [...`${groups.join(':')}`.matchAll(/(?:^|(?<=:))0(?::0)+(?=:|$)/g)]
-  const longest = zeroRuns.reduce<string>((best, [run]) => (run.length > best.length ? run : best), '')
-  if (longest === '') return groups.join(':')
-  const start = zeroRuns.find(([run]) => run === longest)?.index ?? 0
   const text = groups.join(':')
+  const zeroRuns = [...text.matchAll(CONSECUTIVE_ZERO_GROUPS)]
+  const longest = zeroRuns.reduce<string>((best, [run]) => (run.length > best.length ? run : best), '')
+  if (longest === '') return text
+  const start = zeroRuns.find(([run]) => run === longest)?.index ?? 0
   return `${text.slice(0, start).replace(/:$/, '')}::${text.slice(start + longest.length).replace(/^:/, '')}`
 }
 
@@ -125,6 +126,9 @@ interface UrlParts {
   readonly query: string
 }
 
+const HOST_AND_PORT = /^(?:\[[0-9a-fA-F:.%]+\]|[^:[\]<>"]*)(?::[0-9]*)?$/
+const INVALID_PERCENT_ESCAPE = /%(?![0-9a-fA-F]{2})/
+/** Captures the scheme, authority, path and query. */
 const URL = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#.*)?$/
 
 /** Accepts only absolute URLs and absolute paths. */
@@ -134,8 +138,7 @@ function tryParseUrl(text: string): UrlParts | undefined {
     return undefined
   if (scheme === '' && !text.startsWith('/')) return undefined
   const host = authority?.slice(authority.lastIndexOf('@') + 1) ?? ''
-  if (!/^(?:\[[0-9a-fA-F:.%]+\]|[^:[\]<>"]*)(?::[0-9]*)?$/.test(host) || /%(?![0-9a-fA-F]{2})/.test(path))
-    return undefined
+  if (!HOST_AND_PORT.test(host) || INVALID_PERCENT_ESCAPE.test(path)) return undefined
   return { scheme: scheme.toLowerCase(), host, path, query }
 }
 

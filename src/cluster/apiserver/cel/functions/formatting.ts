@@ -59,9 +59,14 @@ export function formatValue(value: Value, isNested = false): string {
   return fail(`no formatting function for ${runtimeTypeName(value)}`)
 }
 
+/** Go's default for `%f` and `%e`. */
+const DEFAULT_PRECISION = 6
+/** The maximum that `toFixed` accepts. */
+const MAX_PRECISION = 100
+/** Matches `%%` or a clause such as `%.2f`, and captures its precision and letter. */
 const CLAUSE = /%(?:%|(?:\.([0-9]+))?([a-zA-Z]))/g
 /** For each formatting clause, the error message for a wrong argument, followed by the accepted types. */
-const CLAUSE_TYPES: Readonly<Record<string, readonly [what: string, ...types: string[]]>> = {
+const CLAUSE_TYPES: Readonly<Record<string, readonly [message: string, ...types: string[]]>> = {
   d: ['decimal clause can only be used on integers', 'int', 'uint'],
   f: ['fixed-point clause can only be used on doubles', 'double'],
   e: ['scientific clause can only be used on doubles', 'double'],
@@ -84,8 +89,8 @@ export function formatString(pattern: string, { items }: List, budget: CostBudge
     (clause, precision: string | undefined, letter: string | undefined) => {
       if (clause === '%%' || letter === undefined) return '%'
       if (argIndex >= items.length) return fail(`index ${argIndex} out of range`)
-      // The precision defaults to 6, as in Go. 100 is the maximum that `toFixed` accepts.
-      const formatted = formatClause(letter, items[argIndex++] ?? null, Math.min(Number(precision ?? 6), 100))
+      const digits = Math.min(Number(precision ?? DEFAULT_PRECISION), MAX_PRECISION)
+      const formatted = formatClause(letter, items[argIndex++] ?? null, digits)
       budget.spendOnString(formatted)
       return formatted
     },

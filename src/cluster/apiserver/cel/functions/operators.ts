@@ -45,7 +45,8 @@ const defineComparison = (operator: string, test: (order: number) => boolean): r
 
 function getListItem(list: List, index: Value): Value {
   const position = index instanceof Uint ? Number(index.value) : Number(index)
-  return list.items[position] ?? (position in list.items ? null : fail(`index out of bounds: ${position}`))
+  if (!(position in list.items)) return fail(`index out of bounds: ${position}`)
+  return list.items[position] ?? null
 }
 
 export const getMapValue = (map: MapValue, key: Value): Value => {

@@ -71,6 +71,7 @@ function compareVersions(a: Semver, b: Semver): bigint {
     if (numberAt(a, index) !== numberAt(b, index)) return numberAt(a, index) < numberAt(b, index) ? -1n : 1n
   const [left, right] = [a.parts.prerelease, b.parts.prerelease]
   if (left === right) return 0n
+  // A release has higher precedence than its prereleases.
   if (left === '' || right === '') return left === '' ? 1n : -1n
   const [leftIds, rightIds] = [left.split('.'), right.split('.')]
   for (const [index, leftId] of leftIds.entries()) {

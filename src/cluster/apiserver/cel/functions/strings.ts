@@ -9,6 +9,9 @@ import { fail } from './operators.ts'
 import type { Signature } from './signature.ts'
 import { defineFunctions, defineMethods } from './signature.ts'
 
+/** As in Go, a negative `maxCount` means that there is no limit. */
+const NO_LIMIT = -1n
+
 const toCodePoints = (text: string, budget: CostBudget): readonly string[] => {
   budget.spendOnString(text)
   return [...text]
@@ -62,9 +65,10 @@ function replace(
   maxCount: bigint,
   budget: CostBudget,
 ): string {
-  const { items } = split(text, old, maxCount < 0n ? -1n : maxCount + 1n, budget)
+  const { items } = split(text, old, maxCount < 0n ? NO_LIMIT : maxCount + 1n, budget)
   budget.spend(Math.ceil((items.length * replacement.length + text.length) / 10))
   if (old !== '') return items.join(replacement)
+  // An empty search string matches before each code point and at the end.
   const limit = maxCount < 0n ? Number.POSITIVE_INFINITY : Number(maxCount)
   const codePoints = [...text]
   const replaced = codePoints.map((point, index) => (index < limit ? replacement : '') + point).join('')
@@ -81,6 +85,7 @@ function join({ items }: List, separator: string, budget: CostBudget): string {
 
 /** Charges upstream's cost for a regex search, then returns the compiled pattern or an error message. */
 function prepareRegexSearch(text: string, pattern: string, budget: CostBudget): RE2JS | string {
+  // The factors are one unit per 10 characters of text, and one per 4 characters of pattern.
   budget.spend(Math.ceil((text.length + 1) / 10) * Math.ceil((pattern.length + 1) / 4))
   return compileGoRegexp(pattern)
 }
@@ -118,7 +123,7 @@ export const STRING_FUNCTIONS: readonly Signature[] = [
     'string.find(string): string': (text: string, pattern: string, budget: CostBudget) =>
       findAll(text, pattern, 1n, budget).items[0] ?? '',
     'string.findAll(string): list(string)': (text: string, pattern: string, budget: CostBudget) =>
-      findAll(text, pattern, -1n, budget),
+      findAll(text, pattern, NO_LIMIT, budget),
     'string.findAll(string, int): list(string)': findAll,
     'string.charAt(int): string': (text: string, index: bigint, budget: CostBudget) => {
       const codePoints = toCodePoints(text, budget)
@@ -139,10 +144,10 @@ export const STRING_FUNCTIONS: readonly Signature[] = [
       old: string,
       replacement: string,
       budget: CostBudget,
-    ) => replace(text, old, replacement, -1n, budget),
+    ) => replace(text, old, replacement, NO_LIMIT, budget),
     'string.replace(string, string, int): string': replace,
     'string.split(string): list(string)': (text: string, separator: string, budget: CostBudget) =>
-      split(text, separator, -1n, budget),
+      split(text, separator, NO_LIMIT, budget),
     'string.split(string, int): list(string)': split,
     'string.substring(int): string': (text: string, from: bigint, budget: CostBudget) =>
       substring(text, from, null, budget),

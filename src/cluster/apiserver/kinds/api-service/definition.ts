@@ -35,7 +35,7 @@ export const apiServiceKind = defineKind(API_SERVICES, {
   row: (apiService, now) => {
     const { service } = apiService.spec
     const serviceName = service === undefined ? 'Local' : `${service.namespace}/${service.name}`
-    const [{ status, reason } = { status: 'Unknown', reason: '' }] = apiService.status?.conditions ?? []
+    const { status, reason } = apiService.status?.conditions?.[0] ?? { status: 'Unknown', reason: '' }
     const availability = status === 'True' || status === 'Unknown' ? status : `${status} (${reason})`
     return [apiService.metadata.name, serviceName, availability, ageOf(apiService, now)]
   },

@@ -13,6 +13,10 @@ import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
 import { validateImmutableFields } from '../../strategy/object-meta.ts'
 
+const MIN_TOKEN_SECONDS = 600
+const MAX_TOKEN_SECONDS = 2 ** 32
+const MIN_UPDATE_PERIOD_SECONDS = 10
+
 function validateCsiDriver({ spec }: CSIDriver, old?: CSIDriver): readonly FieldError[] {
   const { fsGroupPolicy, volumeLifecycleModes = [], tokenRequests = [] } = spec
   const { nodeAllocatableUpdatePeriodSeconds: period } = spec as {
@@ -34,9 +38,14 @@ function validateCsiDriver({ spec }: CSIDriver, old?: CSIDriver): readonly Field
       'audience',
     ),
     ...validateEach(tokenRequests, tokenRequestsPath, ({ expirationSeconds }, itemPath) =>
-      validateInRange(expirationSeconds, 600, 2 ** 32, itemPath.child('expirationSeconds')),
+      validateInRange(
+        expirationSeconds,
+        MIN_TOKEN_SECONDS,
+        MAX_TOKEN_SECONDS,
+        itemPath.child('expirationSeconds'),
+      ),
     ),
-    ...((period ?? 10) < 10
+    ...(typeof period === 'number' && period < MIN_UPDATE_PERIOD_SECONDS
       ? [
           invalid(
             SPEC.child('nodeAllocatableUpdatePeriodSeconds'),

@@ -20,6 +20,10 @@ function validateCsiNode({ spec: { drivers } }: CSINode, old?: CSINode): readonl
   const errors = validateEach(drivers, path, (driver, itemPath) => {
     const { name, nodeID = '', allocatable, topologyKeys = [] } = driver
     const oldDriver = old?.spec.drivers.find((candidate) => candidate.name === name)
+    // Only `allocatable` is mutable.
+    const changesImmutableField =
+      oldDriver !== undefined &&
+      !semanticEqual({ ...driver, allocatable: {} }, { ...oldDriver, allocatable: {} })
     return [
       ...validateDriverName(name, itemPath.child('name')),
       ...validateRequiredFormat(
@@ -30,11 +34,7 @@ function validateCsiNode({ spec: { drivers } }: CSINode, old?: CSINode): readonl
       ...validateNonnegativeField(allocatable?.count, itemPath.child('allocatable', 'count')),
       ...topologyKeys.flatMap((key) => validateRequiredFormat(key, isQualifiedName, itemPath)),
       ...validateNoDuplicates(topologyKeys, itemPath.child('topologyKeys')),
-      // Only `allocatable` is mutable.
-      ...(oldDriver === undefined ||
-      semanticEqual({ ...driver, allocatable: {} }, { ...oldDriver, allocatable: {} })
-        ? []
-        : validateImmutableField(driver, oldDriver, path)),
+      ...(changesImmutableField ? validateImmutableField(driver, oldDriver, path) : []),
     ]
   })
   return [

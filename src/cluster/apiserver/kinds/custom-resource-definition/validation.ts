@@ -60,8 +60,8 @@ export function validateDefinition(
   const approval = metadata.annotations?.[API_APPROVED_ANNOTATION] ?? ''
   const isApprovalNewOrChanged =
     old === undefined || approval !== (old.metadata.annotations?.[API_APPROVED_ANNOTATION] ?? '')
-  if (/(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group) && isApprovalNewOrChanged)
-    addErrors(errors, validateApiApproval(approval))
+  const isProtectedGroup = /(?:^|\.)(?:k8s|kubernetes)\.io$/.test(group)
+  if (isProtectedGroup && isApprovalNewOrChanged) addErrors(errors, validateApiApproval(approval))
   if (old !== undefined) addErrors(errors, validateSpecUpdate(spec, old.spec))
   return errors
 }
@@ -150,8 +150,16 @@ function validateVersions({ versions }: Spec): readonly FieldError[] {
 const ALLOWED_ROOT_FIELDS =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations'
 const FORBIDDEN_ROOT_FIELDS: readonly (keyof Schema)[] = [
-  ...(['allOf', 'anyOf', 'oneOf', 'not', 'additionalProperties', 'enum', 'default'] as const),
-  ...(['minProperties', 'maxProperties', 'x-kubernetes-embedded-resource'] as const),
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'not',
+  'additionalProperties',
+  'enum',
+  'default',
+  'minProperties',
+  'maxProperties',
+  'x-kubernetes-embedded-resource',
 ]
 
 function validateRootSchema(
@@ -255,8 +263,10 @@ function validateNames(names: Spec['names']): readonly FieldError[] {
     const prefix = allowMixedCase ? 'may have mixed case, but should otherwise match: ' : ''
     if (messages.length > 0) errors.push(invalid(path, text, prefix + messages.join()))
   }
-  for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
-    validate(fieldPath.child(name), names[name] || undefined, /kind/i.test(name))
+  for (const name of ['plural', 'singular', 'kind', 'listKind'] as const) {
+    const allowMixedCase = name === 'kind' || name === 'listKind'
+    validate(fieldPath.child(name), names[name] || undefined, allowMixedCase)
+  }
   for (const [i, name] of (names.shortNames ?? []).entries())
     validate(fieldPath.child('shortNames').index(i), name)
   if (names.kind !== '' && names.kind === names.listKind)
@@ -268,28 +278,25 @@ function validateNames(names: Spec['names']): readonly FieldError[] {
 
 function validateConversion({ conversion }: Spec): readonly FieldError[] {
   const fieldPath = SPEC.child('conversion')
-  const { strategy, webhook: { clientConfig, conversionReviewVersions: reviewVersions } = {} } =
-    conversion ?? {
-      strategy: 'None',
-    }
-  const [clientPath, reviewVersionsPath] = [
-    fieldPath.child('webhookClientConfig'),
-    fieldPath.child('conversionReviewVersions'),
-  ]
+  const { strategy } = conversion ?? { strategy: 'None' }
+  const clientConfig = conversion?.webhook?.clientConfig
+  const reviewVersions = conversion?.webhook?.conversionReviewVersions ?? []
+  const clientPath = fieldPath.child('webhookClientConfig')
+  const reviewVersionsPath = fieldPath.child('conversionReviewVersions')
   if (strategy === 'Webhook')
     return [
       ...(clientConfig === undefined
         ? [required(clientPath, 'required when strategy is set to Webhook')]
         : validateClientConfig(clientConfig, clientPath)),
-      ...((reviewVersions ?? []).length === 0
+      ...(reviewVersions.length === 0
         ? [required(reviewVersionsPath)]
-        : validateReviewVersions(reviewVersions ?? [], reviewVersionsPath)),
+        : validateReviewVersions(reviewVersions, reviewVersionsPath)),
     ]
   const detail = 'should not be set when strategy is not set to Webhook'
   return [
     ...validateEnum(strategy, ['None', 'Webhook'], fieldPath.child('strategy')),
     ...(clientConfig === undefined ? [] : [forbidden(clientPath, detail)]),
-    ...((reviewVersions ?? []).length === 0 ? [] : [forbidden(reviewVersionsPath, detail)]),
+    ...(reviewVersions.length === 0 ? [] : [forbidden(reviewVersionsPath, detail)]),
   ]
 }
 

@@ -3,7 +3,7 @@
 import { semanticEqual } from '../../../../simulator/json.ts'
 import type { EndpointSlice } from '../../../api/objects.ts'
 import { ENDPOINT_SLICES } from '../../../api/resources.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, textColumn } from '../shared/columns.ts'
 import { endpointSliceValidation } from './validation.ts'
@@ -18,7 +18,7 @@ export const endpointSliceKind = defineKind(ENDPOINT_SLICES, {
     return withField(
       defaulted,
       'ports',
-      mapShared(defaulted.ports, (port) => fillDefaults(port, { name: '', protocol: 'TCP' })),
+      mapCopyOnWrite(defaulted.ports, (port) => fillDefaults(port, { name: '', protocol: 'TCP' })),
     )
   },
   prepareForCreate: (slice) => withMeta(slice, { generation: 1 }),

@@ -3,7 +3,7 @@
 
 import type { EndpointSubset, Endpoints } from '../../../api/objects.ts'
 import { resourceRef } from '../../../api/resources.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import { defineKind } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, textColumn } from '../shared/columns.ts'
 import { endpointsValidation } from './validation.ts'
@@ -19,7 +19,7 @@ export const endpointsKind = defineKind(ENDPOINTS, {
   applyDefaults: (endpoints) =>
     endpoints.subsets === undefined
       ? endpoints
-      : withField(endpoints, 'subsets', mapShared(endpoints.subsets, withDefaultProtocols)),
+      : withField(endpoints, 'subsets', mapCopyOnWrite(endpoints.subsets, withDefaultProtocols)),
   ...endpointsValidation,
   row: (endpoints, now) => [endpoints.metadata.name, formatEndpoints(endpoints), ageOf(endpoints, now)],
 })
@@ -30,7 +30,7 @@ const withDefaultProtocols = (subset: EndpointSubset): EndpointSubset =>
     : withField(
         subset,
         'ports',
-        mapShared(subset.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
+        mapCopyOnWrite(subset.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
       )
 
 function formatEndpoints({ subsets = [] }: Endpoints): string {

@@ -103,9 +103,10 @@ function validateEventsV1Create(event: Event): FieldError[] {
   ]
   if (type !== 'Normal' && type !== 'Warning')
     errors.push(invalid(FieldPath.root('type'), '', `has invalid value: ${type}`))
-  for (const field of ['firstTimestamp', 'lastTimestamp', 'count', 'source'] as const)
-    if (field === 'source' ? Object.keys(source).length > 0 : event[field] !== undefined)
-      errors.push(invalid(FieldPath.root(field), '', 'needs to be unset'))
+  for (const field of ['firstTimestamp', 'lastTimestamp', 'count', 'source'] as const) {
+    const isSet = field === 'source' ? Object.keys(source).length > 0 : event[field] !== undefined
+    if (isSet) errors.push(invalid(FieldPath.root(field), '', 'needs to be unset'))
+  }
   return errors
 }
 
@@ -119,18 +120,20 @@ function validateSeries({ series }: Event): FieldError[] {
 }
 
 const IMMUTABLE_FIELDS = [
-  ...([
-    'involvedObject',
-    'reason',
-    'message',
-    'source',
-    'firstTimestamp',
-    'lastTimestamp',
-    'count',
-    'type',
-  ] as const),
-  ...(['eventTime', 'action', 'related', 'reportingComponent', 'reportingInstance'] as const),
-]
+  'involvedObject',
+  'reason',
+  'message',
+  'source',
+  'firstTimestamp',
+  'lastTimestamp',
+  'count',
+  'type',
+  'eventTime',
+  'action',
+  'related',
+  'reportingComponent',
+  'reportingInstance',
+] as const
 
 function validateEventsV1Update(event: Event, old: Event): FieldError[] {
   const errors = validateImmutableFields(event, old, IMMUTABLE_FIELDS, FieldPath.EMPTY)

@@ -32,7 +32,8 @@ const PATH_TYPES = ['Exact', 'ImplementationSpecific', 'Prefix']
 function validateCreate({ metadata, spec }: Ingress): FieldError[] {
   const errors = validateSpec(spec)
   const annotatedClass = metadata.annotations?.[CLASS_ANNOTATION]
-  if (annotatedClass !== undefined && annotatedClass !== (spec.ingressClassName ?? annotatedClass))
+  const effectiveClass = spec.ingressClassName ?? annotatedClass
+  if (annotatedClass !== undefined && annotatedClass !== effectiveClass)
     errors.push(
       invalid(
         FieldPath.root('annotations').child(CLASS_ANNOTATION),
@@ -77,12 +78,13 @@ function validatePath(
   const errors = validateEnumIfSet(pathType, PATH_TYPES, fieldPath.child('pathType'))
   const addPathError = (detail: string) => errors.push(invalid(fieldPath.child('path'), path, detail))
   const isImplementationSpecific = pathType === 'ImplementationSpecific'
-  if (errors.length === 0 && !path.startsWith('/') && (path !== '' || !isImplementationSpecific))
-    addPathError('must be an absolute path')
-  for (const part of isImplementationSpecific ? [] : ['//', '/./', '/../', '%2f', '%2F'])
-    if (path.includes(part)) addPathError(`must not contain '${part}'`)
-  for (const suffix of isImplementationSpecific ? [] : ['/..', '/.'])
-    if (path.endsWith(suffix)) addPathError(`cannot end with '${suffix}'`)
+  const mustBeAbsolute = path !== '' || !isImplementationSpecific
+  if (errors.length === 0 && mustBeAbsolute && !path.startsWith('/')) addPathError('must be an absolute path')
+  if (!isImplementationSpecific) {
+    for (const part of ['//', '/./', '/../', '%2f', '%2F'])
+      if (path.includes(part)) addPathError(`must not contain '${part}'`)
+    for (const suffix of ['/..', '/.']) if (path.endsWith(suffix)) addPathError(`cannot end with '${suffix}'`)
+  }
   return [...errors, ...validateBackend(backend ?? {}, fieldPath.child('backend'))]
 }
 

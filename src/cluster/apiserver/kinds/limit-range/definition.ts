@@ -6,7 +6,7 @@ import { shallowMerge } from '../../../../simulator/json.ts'
 import type { Immutable, StoredObject } from '../../../api/objects.ts'
 import type { ResourceList } from '../../../api/quota/amounts.ts'
 import { resourceRef } from '../../../api/resources.ts'
-import { mapShared } from '../../strategy/defaulting.ts'
+import { mapCopyOnWrite } from '../../strategy/defaulting.ts'
 import { defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from '../shared/columns.ts'
 
@@ -27,7 +27,7 @@ export const limitRangeKind = defineKind(LIMIT_RANGES, {
   columns: [NAME_COLUMN, CREATED_COLUMN],
   applyDefaults: (range) => {
     const limits = range.spec?.limits ?? []
-    const defaultedLimits = mapShared(limits, withDefaults)
+    const defaultedLimits = mapCopyOnWrite(limits, withDefaults)
     return defaultedLimits === range.spec?.limits
       ? range
       : shallowMerge(range, { spec: { limits: defaultedLimits } })
@@ -47,10 +47,9 @@ function withDefaults(item: LimitRangeItem): LimitRangeItem {
   const limits = { ...item.max, ...item.default }
   const requests = { ...item.min, ...limits, ...item.defaultRequest }
   const countResources = (list: ResourceList | undefined): number => Object.keys(list ?? {}).length
-  if (
-    Object.keys(limits).length === countResources(item.default) &&
-    Object.keys(requests).length === countResources(item.defaultRequest)
-  )
-    return item
+  const isAlreadyDefaulted =
+    countResources(limits) === countResources(item.default) &&
+    countResources(requests) === countResources(item.defaultRequest)
+  if (isAlreadyDefaulted) return item
   return shallowMerge(item, { default: limits, defaultRequest: requests })
 }

@@ -80,13 +80,11 @@ function validateResourceBounds(item: LimitRangeItem, name: string, path: FieldP
   const errors: FieldError[] = []
   const getQuantity = (field: LimitRangeField): Quantity | undefined =>
     (parseResourceList(item[field]) as Amounts).get(name)
-  const [min, max, limit, request, ratio] = [
-    getQuantity('min'),
-    getQuantity('max'),
-    getQuantity('default'),
-    getQuantity('defaultRequest'),
-    getQuantity('maxLimitRequestRatio'),
-  ]
+  const min = getQuantity('min')
+  const max = getQuantity('max')
+  const limit = getQuantity('default')
+  const request = getQuantity('defaultRequest')
+  const ratio = getQuantity('maxLimitRequestRatio')
   const checkAtMost = (
     [lower, lowerLabel]: readonly [Quantity | undefined, string],
     [upper, upperLabel]: readonly [Quantity | undefined, string],

@@ -6,7 +6,7 @@ import { semanticEqual } from '../../../../simulator/json.ts'
 import type { NetworkPolicySpec } from '../../../api/groups/networking.ts'
 import { NETWORK_POLICIES } from '../../../api/groups/networking.ts'
 import type { Immutable } from '../../../api/objects.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, formatSelectorCell, NAME_COLUMN, textColumn } from '../shared/columns.ts'
 export type Port = Immutable<networkingV1.NetworkPolicyPort>
@@ -43,10 +43,10 @@ const withDefaultProtocols = <Rule extends { readonly ports?: readonly Port[] }>
   rules: readonly Rule[] | undefined,
 ) =>
   rules &&
-  mapShared(rules, (rule) =>
+  mapCopyOnWrite(rules, (rule) =>
     withField<Rule, 'ports'>(
       rule,
       'ports',
-      rule.ports && mapShared(rule.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
+      rule.ports && mapCopyOnWrite(rule.ports, (port) => fillDefaults(port, { protocol: 'TCP' })),
     ),
   )

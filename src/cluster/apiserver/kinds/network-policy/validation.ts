@@ -17,6 +17,7 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
+import { isSameIPFamily } from '../shared/ip-families.ts'
 import type { Port } from './definition.ts'
 
 type Peer = Immutable<networkingV1.NetworkPolicyPeer>
@@ -77,14 +78,14 @@ function validatePeer({ ipBlock, podSelector, namespaceSelector }: Peer, path: F
 function validateBlock({ cidr, except }: NonNullable<Peer['ipBlock']>, path: FieldPath): FieldError[] {
   const errors = validateRequiredFormat(cidr, isValidCIDR, path.child('cidr'))
   if (errors.length > 0) return errors
-  const outer = splitCIDR(cidr)
+  const { network: blockPrefixBits } = splitCIDR(cidr)
   return validateEach(except, path.child('except'), (exceptCidr, fieldPath) => {
     if (!isCIDR(exceptCidr)) return validateFormat(exceptCidr, isValidCIDR, fieldPath)
-    const { network } = splitCIDR(exceptCidr)
+    const { network: exceptPrefixBits } = splitCIDR(exceptCidr)
     const isStrictSubset =
-      exceptCidr.includes(':') === cidr.includes(':') &&
-      network.startsWith(outer.network) &&
-      network !== outer.network
+      isSameIPFamily(exceptCidr, cidr) &&
+      exceptPrefixBits.startsWith(blockPrefixBits) &&
+      exceptPrefixBits !== blockPrefixBits
     return isStrictSubset ? [] : [invalid(fieldPath, exceptCidr, 'must be a strict subset of `cidr`')]
   })
 }

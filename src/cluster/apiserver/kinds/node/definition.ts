@@ -61,13 +61,17 @@ function formatStatus(node: Node): string {
   return node.spec.unschedulable === true ? `${state},SchedulingDisabled` : state
 }
 
+/** Returns an empty string if the label doesn't name a role. */
+function getRoleFromLabel(key: string, value: string | undefined): string {
+  if (key.startsWith(ROLE_PREFIX)) return key.slice(ROLE_PREFIX.length)
+  return key === 'kubernetes.io/role' ? (value ?? '') : ''
+}
+
 function formatRoles(node: Node): string {
   const labels = node.metadata.labels ?? {}
-  const roles = Object.keys(labels).flatMap((key) => {
-    if (key.startsWith(ROLE_PREFIX))
-      return key.length > ROLE_PREFIX.length ? key.slice(ROLE_PREFIX.length) : []
-    return key === 'kubernetes.io/role' && labels[key] !== '' ? (labels[key] ?? []) : []
-  })
+  const roles = Object.entries(labels)
+    .map(([key, value]) => getRoleFromLabel(key, value))
+    .filter((role) => role !== '')
   return roles.length === 0 ? '<none>' : [...new Set(roles)].sort().join(',')
 }
 

@@ -17,6 +17,7 @@ import { TAINT_EFFECTS, validateEach, validateFormat } from '../../strategy/fiel
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { METADATA, SPEC, STATUS } from '../../strategy/kind-definition.ts'
 import { isBlank } from '../../strategy/object-meta.ts'
+import { hasDuplicateIPFamily } from '../shared/ip-families.ts'
 
 export const nodeValidation: Partial<KindValidation<Node>> = {
   validate: (node) => [...validateNode(node), ...validateNodeResources(node.status)],
@@ -53,7 +54,7 @@ function validateNode(node: Node): FieldError[] {
     errors,
     validateEach(podCIDRs, cidrsPath, (cidr, cidrPath) => validateFormat(cidr, isValidCIDR, cidrPath)),
   )
-  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
+  if (hasDuplicateIPFamily(podCIDRs))
     errors.push(invalid(cidrsPath, podCIDRs, 'may specify no more than one CIDR for each IP family'))
   return errors
 }

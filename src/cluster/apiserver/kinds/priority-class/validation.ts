@@ -49,12 +49,12 @@ function validate({
   preemptionPolicy = '',
 }: PriorityClass): FieldError[] {
   const errors: FieldError[] = []
-  const systemClass = SYSTEM_PRIORITY_CLASSES.find(([systemName]) => systemName === name)
+  const [, systemValue] = SYSTEM_PRIORITY_CLASSES.find(([systemName]) => systemName === name) ?? []
   if (name.startsWith(SYSTEM_PREFIX)) {
     const reservedMessage = `priority class names with '${SYSTEM_PREFIX}' prefix are reserved for system use only. error: `
     let cause = ''
-    if (systemClass === undefined) cause = `${name} is not a known system priority class`
-    else if (systemClass[1] !== value) cause = `value of ${name} PriorityClass must be ${systemClass[1]}`
+    if (systemValue === undefined) cause = `${name} is not a known system priority class`
+    else if (systemValue !== value) cause = `value of ${name} PriorityClass must be ${systemValue}`
     else if (globalDefault === true) cause = `globalDefault of ${name} PriorityClass must be false`
     if (cause !== '') errors.push(forbidden(METADATA.child('name'), reservedMessage + cause))
   } else if (value > HIGHEST_USER_DEFINABLE_PRIORITY)

@@ -7,6 +7,7 @@ import { validateEach, validateFormat } from '../../strategy/field-validators.ts
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
 import { validateImmutableField } from '../../strategy/object-meta.ts'
+import { hasDuplicateIPFamily } from '../shared/ip-families.ts'
 import type { ServiceCIDR } from './definition.ts'
 
 function validateServiceCidr(
@@ -17,11 +18,12 @@ function validateServiceCidr(
   if (cidrs.length === 0) return [required(path, 'at least one CIDR required')]
   const errors = validateEach(cidrs, path, (cidr, itemPath, index) => {
     if (!isCIDR(cidr)) return validateFormat(cidr, isValidCIDR, itemPath)
-    if (splitCIDR(cidr).host.includes('1'))
+    const { host: hostBits } = splitCIDR(cidr)
+    if (hostBits.includes('1'))
       return [invalid(itemPath, cidr, 'must not have bits set beyond the prefix length')]
     return validateImmutableField(cidr, old?.spec.cidrs?.[index] ?? cidr, itemPath)
   })
-  if (new Set(cidrs.map((cidr) => cidr.includes(':'))).size < cidrs.length)
+  if (hasDuplicateIPFamily(cidrs))
     errors.push(
       invalid(
         path,

@@ -2,7 +2,7 @@
 // the address families that the allocator of kubernetes/pkg/registry/core/service chooses.
 import { isIPv6 } from '../../../api/formats/ip-formats.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../api/objects.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import { isBlank } from '../../strategy/object-meta.ts'
 import { hasClusterIP, isExternallyAccessible } from './service-types.ts'
 
@@ -21,7 +21,7 @@ function defaultSpec(input: ServiceSpec): ServiceSpec {
     const { sessionAffinityConfig: _config, ...rest } = spec
     spec = rest
   }
-  if (spec.ports !== undefined) spec = withField(spec, 'ports', mapShared(spec.ports, defaultPort))
+  if (spec.ports !== undefined) spec = withField(spec, 'ports', mapCopyOnWrite(spec.ports, defaultPort))
   if (isExternallyAccessible(spec)) spec = fillDefaults(spec, { externalTrafficPolicy: 'Cluster' })
   if (spec.type === 'LoadBalancer') spec = fillDefaults(spec, { allocateLoadBalancerNodePorts: true })
   if (!isBlank(spec.clusterIP)) spec = fillDefaults(spec, { clusterIPs: [spec.clusterIP] })

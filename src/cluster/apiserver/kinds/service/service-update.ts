@@ -4,7 +4,7 @@
 import type { Mutable } from '../../../../simulator/json.ts'
 import { semanticEqual } from '../../../../simulator/json.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../api/objects.ts'
-import { mapShared } from '../../strategy/defaulting.ts'
+import { mapCopyOnWrite } from '../../strategy/defaulting.ts'
 import { isBlank } from '../../strategy/object-meta.ts'
 import { hasClusterIP, hasNodePorts, isExternallyAccessible, needsHealthCheck } from './service-types.ts'
 
@@ -37,7 +37,7 @@ function preserveNodePorts(
   old: readonly ServicePort[],
 ): readonly ServicePort[] {
   const usedNodePorts = ports.map(({ nodePort }) => nodePort)
-  return mapShared(ports, (port) => {
+  return mapCopyOnWrite(ports, (port) => {
     if ((port.nodePort ?? 0) !== 0) return port
     const nodePort = old.findLast(({ name = '' }) => name === (port.name ?? ''))?.nodePort ?? 0
     return nodePort === 0 || usedNodePorts.includes(nodePort) ? port : { ...port, nodePort }
@@ -65,8 +65,9 @@ function dropTypeDependentFields(spec: Mutable<ServiceSpec>, old: ServiceSpec): 
   const oldNodePorts = (old.ports ?? []).map(({ nodePort = 0 }) => nodePort)
   const hasNewNodePort = ({ nodePort = 0 }: ServicePort): boolean =>
     nodePort !== 0 && !oldNodePorts.includes(nodePort)
+  // If the client also requested a new node port, the node ports are kept for validation.
   if (!hasNodePorts(spec) && hasNodePorts(old) && spec.ports?.some(hasNewNodePort) === false)
-    spec.ports = mapShared(spec.ports, ({ nodePort: _nodePort, ...port }) => port)
+    spec.ports = mapCopyOnWrite(spec.ports, ({ nodePort: _nodePort, ...port }) => port)
   if (!needsHealthCheck(spec) && needsHealthCheck(old)) dropIfUnchanged('healthCheckNodePort')
   if (spec.type !== 'LoadBalancer' && old.type === 'LoadBalancer') {
     dropIfUnchanged('allocateLoadBalancerNodePorts')

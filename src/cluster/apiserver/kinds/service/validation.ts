@@ -43,7 +43,8 @@ const MAX_CLIENT_IP_TIMEOUT_SECONDS = 86_400
 const PORTS = SPEC.child('ports')
 
 function validateServiceUpdate(service: Service, old: Service): readonly FieldError[] {
-  const [{ spec }, oldSpec] = [service, old.spec]
+  const { spec } = service
+  const oldSpec = old.spec
   const errors = validateClusterIPUpdate(spec, oldSpec)
   if (
     spec.type === 'LoadBalancer' &&
@@ -174,7 +175,8 @@ function validateClusterIPs(spec: ServiceSpec): FieldError[] {
     const detail = 'this cluster is not configured for dual-stack services'
     errors.push(invalid(SPEC.child('ipFamilyPolicy'), ipFamilyPolicy, detail))
   }
-  if (new Set(clusterIPs.map(isIPv6)).size < clusterIPs.length)
+  const familyCount = new Set(clusterIPs.map(isIPv6)).size
+  if (familyCount < clusterIPs.length)
     errors.push(invalid(path, clusterIPs, 'may specify no more than one IP for each IP family'))
   clusterIPs.forEach((address, index) => {
     if (index > 0 || address !== 'None') addErrors(errors, validateIP(address, path.index(index)))
@@ -195,8 +197,10 @@ function validateUniquePorts({ type }: ServiceSpec, ports: readonly ServicePort[
     field: 'port' | 'nodePort',
     { protocol = '', [field]: number = 0 }: ServicePort,
   ): boolean => {
-    const previousSize = seenPorts.size
-    return seenPorts.add([field, protocol, number].join()).size === previousSize
+    const key = [field, protocol, number].join()
+    if (seenPorts.has(key)) return true
+    seenPorts.add(key)
+    return false
   }
   ports.forEach((port, index) => {
     if ((port.nodePort ?? 0) !== 0 && checkDuplicate('nodePort', port))

@@ -6,7 +6,7 @@ import type { PolicyRule, RoleBindingLike, RoleLike } from '../../../api/groups/
 import { RBAC } from '../../../api/groups/rbac.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, invalid, notSupported, required } from '../../../api/schema/field-errors.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import {
   validateEnumIfSet,
   validateFormatOrBlank,
@@ -51,7 +51,7 @@ function validateRule(rule: PolicyRule, isNamespaced: boolean, path: FieldPath):
 }
 
 export function withBindingDefaults<T extends RoleBindingLike>(binding: T): T {
-  const subjects = mapShared(binding.subjects ?? [], (subject) =>
+  const subjects = mapCopyOnWrite(binding.subjects ?? [], (subject) =>
     subject.kind === 'ServiceAccount' ? subject : fillDefaults(subject, { apiGroup: RBAC }),
   )
   const inputRoleRef = binding.roleRef ?? { apiGroup: '', kind: '', name: '' }

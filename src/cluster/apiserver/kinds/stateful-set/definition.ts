@@ -7,7 +7,7 @@ import type { StatefulSet, StatefulSetSpec, StatefulSetStatus } from '../../../a
 import { STATEFUL_SETS } from '../../../api/groups/apps.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { resourceWarnings, templateWarnings } from '../../pod-spec/warnings.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import type { RolloutStatus } from '../../strategy/kind-definition.ts'
 import {
   bumpGeneration,
@@ -88,17 +88,16 @@ function defaultSpec(input: StatefulSetSpec): StatefulSetSpec {
     revisionHistoryLimit: 10,
   })
   const { updateStrategy: inputStrategy = {}, persistentVolumeClaimRetentionPolicy: inputPolicy = {} } = spec
-  let strategy =
-    (inputStrategy.type ?? '') === ''
-      ? { rollingUpdate: {}, ...inputStrategy, type: 'RollingUpdate' }
-      : inputStrategy
+  const hasType = (inputStrategy.type ?? '') !== ''
+  let strategy = hasType ? inputStrategy : { rollingUpdate: {}, ...inputStrategy, type: 'RollingUpdate' }
   if (strategy.type === 'RollingUpdate' && strategy.rollingUpdate !== undefined)
     strategy = withField(strategy, 'rollingUpdate', fillDefaults(strategy.rollingUpdate, { partition: 0 }))
   const policy = fillDefaults(inputPolicy, { whenDeleted: 'Retain', whenScaled: 'Retain' })
   const claims = spec.volumeClaimTemplates
   let next = withField(spec, 'updateStrategy', strategy)
   next = withField(next, 'persistentVolumeClaimRetentionPolicy', policy)
-  if (claims !== undefined) next = withField(next, 'volumeClaimTemplates', mapShared(claims, defaultClaim))
+  if (claims !== undefined)
+    next = withField(next, 'volumeClaimTemplates', mapCopyOnWrite(claims, defaultClaim))
   return withField(next, 'template', defaultPodTemplate(spec.template))
 }
 

@@ -16,10 +16,11 @@ function validateVolumeAttachment(object: VolumeAttachment, old?: VolumeAttachme
     nodeName,
     source: { persistentVolumeName: name, inlineVolumeSpec: inline } = {},
   } = object.spec ?? {}
+  const hasBothOrNeither = (name === undefined) === (inline === undefined)
   const sourcePath = SPEC.child('source')
   return [
     ...validateDriverName(attacher, SPEC.child('attacher')),
-    ...((name === undefined) === (inline === undefined)
+    ...(hasBothOrNeither
       ? [required(sourcePath, 'must specify exactly one of inlineVolumeSpec and persistentVolumeName')]
       : []),
     ...validateFormatIfSet(name, isDNS1123Subdomain, sourcePath.child('persistentVolumeName')),

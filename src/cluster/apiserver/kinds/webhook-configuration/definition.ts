@@ -5,7 +5,7 @@ import type * as admissionV1 from 'kubernetes-types/admissionregistration/v1'
 import { semanticEqual } from '../../../../simulator/json.ts'
 import type { Immutable, ObjectMeta, StoredObject } from '../../../api/objects.ts'
 import { resourceRef } from '../../../api/resources.ts'
-import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integerColumn, NAME_COLUMN } from '../shared/columns.ts'
 import { withDefaultScope } from '../shared/rule-scope.ts'
@@ -49,7 +49,7 @@ const defineWebhookConfigurationKind = <Kind extends string>(resource: string, k
         configuration,
         'webhooks',
         configuration.webhooks &&
-          mapShared(configuration.webhooks, (webhook) =>
+          mapCopyOnWrite(configuration.webhooks, (webhook) =>
             defaultWebhook(webhook, kind.startsWith('Mutating')),
           ),
       ),
