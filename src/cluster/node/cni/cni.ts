@@ -92,8 +92,9 @@ export const cni: ProcessDefinition<CniState, CniConfig, Message> = {
   init(_id, config, start) {
     const { node, apiserver } = config
     const savedDisk = (start.disk as CniState['disk'] | undefined) ?? createEmptyDisk(config)
-    const flanneld = savedDisk.flanneld && { ...savedDisk.flanneld, clearedAt: start.now }
-    const disk = start.boot ? { ...savedDisk, flanneld, conntrack: null } : savedDisk
+    // A reboot clears the kernel's routes and conntrack table.
+    const clearedFlanneld = savedDisk.flanneld && { ...savedDisk.flanneld, clearedAt: start.now }
+    const disk = start.boot ? { ...savedDisk, flanneld: clearedFlanneld, conntrack: null } : savedDisk
     return { node, apiserver, disconnectedSandboxIds: [...disk.offsets.keys()], network: null, disk }
   },
   handle(state, delivery, context) {

@@ -99,6 +99,7 @@ export function handleEngineMessage(state: DockerdState, delivery: Delivery, con
         handleContainerExit(state, message.podUid, message.event.container.exitCode, context)
       return
     case 'restart':
+      // The `begin` task is `startContainer`.
       if (state.disk.containers.get(message.id)?.state === 'restarting')
         runner.start(state, 'begin', [message.id], context)
       return
@@ -122,6 +123,7 @@ function handleRequest(
 ): void {
   // `nextId` is the ID that the task started below will get.
   state.clients[state.tasks.nextId] = { to: from, id }
+  // The `answer` task is `handleDockerCall`.
   runner.start(state, 'answer', [call], context)
 }
 

@@ -51,6 +51,7 @@ export function flushCaptureReaders(capture: CaptureBuffer, context: Context): v
   const dueReaders = readers.filter(({ from, deadline }) => from < next || deadline <= context.now)
   capture.readers = readers.filter((reader) => !dueReaders.includes(reader))
   for (const { client, id, from } of dueReaders) {
+    // The negative index counts from the end, because older traversals may have been dropped.
     const result = { next, passages: from < next ? traversals.slice(from - next) : [] }
     const message: MachineResultMessage = { type: 'machine-result', id, result }
     context.send(client, message)

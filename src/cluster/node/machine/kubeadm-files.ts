@@ -11,6 +11,8 @@ export const KUBERNETES_DIR = '/etc/kubernetes'
 export const PKI_DIR = `${KUBERNETES_DIR}/pki`
 const KUBELET_PKI_DIR = '/var/lib/kubelet/pki'
 const YEAR_MICROS = 365 * 86_400_000_000
+/** kubeadm's default validity periods. */
+const VALIDITY_YEARS = { leaf: 1, ca: 10 }
 
 interface CertificateAuthority {
   readonly name: string
@@ -57,7 +59,7 @@ function buildCertAndKeyFiles(
   altNames: readonly string[] = [],
 ): Readonly<Record<string, string>> {
   const key = generateKey(path)
-  const certificate = issueCertificate(subject, key, 1, authority, notBefore, altNames)
+  const certificate = issueCertificate(subject, key, VALIDITY_YEARS.leaf, authority, notBefore, altNames)
   return { [`${PKI_DIR}/${path}.crt`]: certificate, [`${PKI_DIR}/${path}.key`]: key }
 }
 
@@ -65,12 +67,13 @@ const buildCaFiles = (
   path: string,
   { name, key }: CertificateAuthority,
 ): Readonly<Record<string, string>> => ({
-  [`${PKI_DIR}/${path}.crt`]: issueCertificate([['CN', name]], key, 10, { name, key }),
+  [`${PKI_DIR}/${path}.crt`]: issueCertificate([['CN', name]], key, VALIDITY_YEARS.ca, { name, key }),
   [`${PKI_DIR}/${path}.key`]: key,
 })
 
 function buildKubeconfig(user: string, host: string, notBefore: number): string {
   const key = generateKey(user)
+  const certificate = issueCertificate([['CN', user]], key, VALIDITY_YEARS.leaf, CLUSTER_CA, notBefore)
   return `apiVersion: v1
 clusters:
 - cluster:
@@ -87,7 +90,7 @@ kind: Config
 users:
 - name: ${user}
   user:
-    client-certificate-data: ${encodeBase64(issueCertificate([['CN', user]], key, 1, CLUSTER_CA, notBefore))}
+    client-certificate-data: ${encodeBase64(certificate)}
     client-key-data: ${encodeBase64(key)}
 `
 }
@@ -105,8 +108,14 @@ export function buildKubeletPkiFiles(host: string, notBefore = 0): Readonly<Reco
   const selfSignedCa: CertificateAuthority = { name: `${host}-ca`, key }
   return {
     [`${KUBELET_PKI_DIR}/kubelet-client-current.pem`]:
-      issueCertificate(clientSubject, key, 1, CLUSTER_CA, notBefore) + key,
-    [`${KUBELET_PKI_DIR}/kubelet.crt`]: issueCertificate([['CN', host]], key, 1, selfSignedCa, notBefore),
+      issueCertificate(clientSubject, key, VALIDITY_YEARS.leaf, CLUSTER_CA, notBefore) + key,
+    [`${KUBELET_PKI_DIR}/kubelet.crt`]: issueCertificate(
+      [['CN', host]],
+      key,
+      VALIDITY_YEARS.leaf,
+      selfSignedCa,
+      notBefore,
+    ),
     [`${KUBELET_PKI_DIR}/kubelet.key`]: key,
   }
 }

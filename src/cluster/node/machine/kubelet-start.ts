@@ -86,7 +86,9 @@ const UNSET_VALUES = ['', '0s', 'null']
 
 /** The top-level fields of the configuration and the flags of the service, each with its value. */
 function readSettings(files: FileTree): readonly (readonly [name: string, value: string])[] {
+  // A field's value includes the indented, comment and list lines that follow it.
   const fields = (readText(files, KUBELET_CONFIG_PATH) ?? '').matchAll(/^(\w+):(.*(?:\n[ #-].*)*)/gm)
+  // Matches `--name`, `--name=value` and `--name value`.
   const flags = [...listUnitFiles(files), ...FLAG_FILES].flatMap((path) => [
     ...(readText(files, path) ?? '').replace(/^#.*/gm, '').matchAll(/(--[\w-]+)(?:(?:=| (?!-))([^\s"']*))?/g),
   ])

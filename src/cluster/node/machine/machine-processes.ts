@@ -10,9 +10,11 @@ import type { ProcessEndedMessage } from '../runtime/shim.ts'
 import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
 import type { MachineProcess, SystemdUnit } from './machine-calls.ts'
 import { getContainerdDisk } from './machine-state.ts'
-import { getServicePorts, pidAt } from './units.ts'
+import { getServicePorts, PIDS_PER_INTERVAL, pidAt } from './units.ts'
 
 const PAUSE_COMMAND = Object.freeze(['/pause'])
+/** The user that the pause image sets. */
+const PAUSE_UID = 65_535
 
 /**
  * Returns the machine's processes, sorted by PID.
@@ -32,7 +34,7 @@ export function listMachineProcesses(
   ]
   const usedPids = new Set(hostProcesses.map(({ pid }) => pid))
   const assignPid = (view: Omit<MachineProcess, 'pid'>): MachineProcess => {
-    let pid = pidAt(view.startedAt, 8)
+    let pid = pidAt(view.startedAt, PIDS_PER_INTERVAL)
     while (usedPids.has(pid)) pid++
     usedPids.add(pid)
     return { ...view, pid }
@@ -52,7 +54,7 @@ function listContainerProcesses(
     if (status.state !== 'SANDBOX_READY') continue
     const shim = `/usr/bin/containerd-shim-runc-v2 -namespace k8s.io -id ${status.id} -address /run/containerd/containerd.sock`
     processes.push({ command: shim.split(' '), startedAt: status.createdAt })
-    processes.push({ command: PAUSE_COMMAND, startedAt: status.createdAt, uid: 65_535 })
+    processes.push({ command: PAUSE_COMMAND, startedAt: status.createdAt, uid: PAUSE_UID })
   }
   for (const { status, behavior, config } of containers.values()) {
     if (status.state !== 'CONTAINER_RUNNING' || status.startedAt > context.now) continue
@@ -92,9 +94,9 @@ function describeComponent(
 ): Partial<Pick<MachineProcess, 'command' | 'ports'>> {
   const command = [...(config?.command ?? []), ...(config?.args ?? [])]
   const ports = command[0]?.endsWith('/kube-proxy') ? getServicePorts('kube-proxy') : componentPorts(command)
-  return ports === undefined
-    ? {}
-    : { command, ports: LOOPBACK_ONLY_COMPONENTS.test(command[0] ?? '') ? ports.map((port) => -port) : ports }
+  if (ports === undefined) return {}
+  const isLoopbackOnly = LOOPBACK_ONLY_COMPONENTS.test(command[0] ?? '')
+  return { command, ports: isLoopbackOnly ? ports.map((port) => -port) : ports }
 }
 
 /**
@@ -113,7 +115,8 @@ export function signalProcess(
   const containerdId = processId(`${context.host}/containerd`)
   const containerPid = process?.innerPid
   // SIGKILL terminates even PID 1 when it is sent from outside the PID namespace.
-  if (containerPid !== undefined && (containerPid !== 1 || signal !== 'KILL')) {
+  const killsInit = containerPid === 1 && signal === 'KILL'
+  if (containerPid !== undefined && !killsInit) {
     const signalMessage: SignalMessage = {
       type: 'signal-program',
       container: record.status.id,

@@ -85,6 +85,7 @@ export function handleSystemd(state: SystemdState, delivery: Delivery, context: 
     case 'save-files':
       return saveFiles(state, context)
     case 'node-files-written':
+      // A file that has been written again in the meantime stays in the buffer.
       for (const [path, entry] of message.changes)
         if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
       return

@@ -87,13 +87,16 @@ const SERVICES: Readonly<Record<string, Service>> = {
 export const getServicePorts = (kind: string): readonly number[] => SERVICES[kind]?.ports ?? []
 
 const PID_INTERVAL_MICROS = 100_000
+export const PIDS_PER_INTERVAL = 8
+/** Lower PIDs are left for the system's processes (see `listMachineProcesses`). */
+const FIRST_SERVICE_PID = 600
 
 /**
  * Derives a PID from a start time, so that PIDs increase over time as on a real machine. Each interval gets
  * eight PIDs, and `offset` distinguishes the processes that start within it.
  */
 export const pidAt = (at: Micros, offset: number): number =>
-  600 + Math.floor(at / PID_INTERVAL_MICROS) * 8 + offset
+  FIRST_SERVICE_PID + Math.floor(at / PID_INTERVAL_MICROS) * PIDS_PER_INTERVAL + offset
 
 /**
  * Returns the processes that run as systemd services. A component whose image is on this machine is excluded,

@@ -73,18 +73,18 @@ function updateStream(node: NodeNetwork, id: number, relayed: RelayedApiRequest)
     respond(node, id, relayed, { status: 200, headers: {}, body: unread, ...(!hasEnded && { stream: id }) })
 }
 
-type HttpAnswer = Omit<Extract<NetworkResponse, { kind: 'answered' }>, 'kind' | 'address'>
+type ResponseFields = Omit<Extract<NetworkResponse, { kind: 'answered' }>, 'kind' | 'address'>
 
 /** Does nothing unless the program is waiting for a response. */
-function respond(node: NodeNetwork, id: number, relayed: RelayedApiRequest, answer: HttpAnswer): void {
+function respond(node: NodeNetwork, id: number, relayed: RelayedApiRequest, fields: ResponseFields): void {
   const { reader } = relayed
   if (reader === null) return
   const { state, context } = node
   const expiresAt = context.now + READER_TIMEOUT_MICROS
-  if (answer.stream === undefined) state.apiRequests.delete(id)
+  if (fields.stream === undefined) state.apiRequests.delete(id)
   else state.apiRequests.set(id, { ...relayed, reader: null, unread: null, expiresAt })
   const { flight, target } = reader.message
-  const response = { kind: 'answered', ...answer, address: flight.packet.destination } as const
+  const response = { kind: 'answered', ...fields, address: flight.packet.destination } as const
   transportPacket(node, buildResponsePacket(node, reader, response, target))
 }
 

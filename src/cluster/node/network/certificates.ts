@@ -60,12 +60,10 @@ function validateCertificate(
   now: number,
 ): CertificateErrorReason | null {
   const { subject, issuer, signedBy, notBefore, notAfter, extensions } = serverCertificate
-  if (
-    !trustedCaBundle
-      .split(PEM_FOOTER)
-      .some((pem) => parseCertificate(pem + PEM_FOOTER)?.signedBy === signedBy)
-  )
-    return String(issuer) === String(subject) ? 'self-signed' : 'unknown-authority'
+  const isTrusted = trustedCaBundle
+    .split(PEM_FOOTER)
+    .some((pem) => parseCertificate(pem + PEM_FOOTER)?.signedBy === signedBy)
+  if (!isTrusted) return String(issuer) === String(subject) ? 'self-signed' : 'unknown-authority'
   if (now < notBefore) return 'not-yet-valid'
   if (now > notAfter) return 'expired'
   const altNames = (extensions?.altNames ?? []).map((name) => name.replace(/^(?:DNS|IP Address):/, ''))

@@ -26,8 +26,8 @@ interface SubnetLease {
 /** Returns the daemon's state after it is started or stopped. */
 export function withRunning(flanneld: FlanneldState, isRunning: boolean, now: number): FlanneldState {
   const { outage } = flanneld
-  if (outage === undefined || outage.until !== undefined)
-    return isRunning ? flanneld : { ...flanneld, outage: { from: now } }
+  const wasRunning = outage === undefined || outage.until !== undefined
+  if (wasRunning) return isRunning ? flanneld : { ...flanneld, outage: { from: now } }
   return isRunning ? { ...flanneld, outage: { ...outage, until: now } } : flanneld
 }
 

@@ -36,7 +36,8 @@ function rewritePath(modifier: PathModifier, requestPath: string, rule: RoutingR
   const [, path = '', query = ''] = /^([^?]*)(.*)$/.exec(requestPath) ?? []
   if (modifier.type === 'ReplaceFullPath') return `${modifier.replaceFullPath ?? '/'}${query}`
   const rest = path.slice(prefixOf(rule).length)
-  return `${`${modifier.replacePrefixMatch ?? '/'}${rest}`.replace(/\/{2,}/, '/') || '/'}${query}`
+  const rewrittenPath = `${modifier.replacePrefixMatch ?? '/'}${rest}`.replace(/\/{2,}/, '/')
+  return `${rewrittenPath || '/'}${query}`
 }
 
 /** Multiples of the golden ratio are evenly distributed modulo 1, for any number of requests. */

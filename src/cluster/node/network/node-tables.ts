@@ -118,6 +118,7 @@ export function createDatapathTables(
 export function snapshotNetworkTables(context: Context): NetworkTables | null {
   const disk = context.localDisk('cni')
   if (disk === undefined) return null
+  // Each entry is stored under both of its tuples, so take it only from the original one.
   const entries = (disk.conntrack?.toArray() ?? []).flatMap(([key, entry]) =>
     key === tupleKey(entry.original) && entry.expiresAt > context.now ? [entry] : [],
   )

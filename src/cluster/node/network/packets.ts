@@ -77,6 +77,7 @@ export function handleNetworkMessage(node: NodeNetwork, delivery: Delivery): voi
   if (message.type === 'query-timeout') return handleQueryTimeout(node, message.id)
   if (relayFromApiserver(node, delivery)) return
   if (state.client.started) client.handle(state, delivery, context)
+  // The message may have completed an initial list. Packets that still have to wait are held again.
   const { heldPackets } = state
   state.heldPackets = []
   for (const { cause, packet } of heldPackets) {

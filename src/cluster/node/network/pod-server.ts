@@ -58,8 +58,8 @@ function detectProxy(
   proxiedRequest: ProxiedRequest | undefined,
   sender: RequestSender,
 ): ProxyProgram | null {
-  if (WORDPRESS_IMAGE.test(image) && port === 80 && (behavior.stub ?? behavior.imageOverride) === undefined)
-    return { by: 'wp-config.php', sender }
+  const runsImageProgram = (behavior.stub ?? behavior.imageOverride) === undefined
+  if (WORDPRESS_IMAGE.test(image) && port === 80 && runsImageProgram) return { by: 'wp-config.php', sender }
   if (GATEWAY_IMAGE.test(image)) return { by: 'HTTPRoute', sender }
   if (findIngressController([{ image }])?.ports.includes(port)) return { by: 'Ingress', sender }
   return proxiedRequest === undefined ? null : { by: 'nginx.conf', to: proxiedRequest, sender }

@@ -30,10 +30,11 @@ function isSyncedOrTimedOut(node: NodeNetwork, group: 'policies' | 'pods'): bool
  * Returns false if the packet must be held until the informers have synced. A standalone Docker host has no
  * policy agent.
  */
-export const arePoliciesReady = (node: NodeNetwork): boolean =>
-  node.disk.flanneld === null ||
-  (isSyncedOrTimedOut(node, 'policies') &&
-    (client.count(node.state, NETWORK_POLICIES) === 0 || isSyncedOrTimedOut(node, 'pods')))
+export function arePoliciesReady(node: NodeNetwork): boolean {
+  if (node.disk.flanneld === null) return true
+  if (!isSyncedOrTimedOut(node, 'policies')) return false
+  return client.count(node.state, NETWORK_POLICIES) === 0 || isSyncedOrTimedOut(node, 'pods')
+}
 
 /**
  * Evaluates the NetworkPolicies for one direction. Returns undefined if none applies.

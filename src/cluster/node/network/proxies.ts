@@ -84,6 +84,7 @@ export function proxyRequest(
           findIngressController([config ?? { image: record?.status.image ?? '' }]),
         )
       : routeByHttpRoutes(node, request, container, flight.packet.destinationPort)
+  // `next` is either the proxy's response, which has a `kind`, or a backend.
   if ('kind' in next) return respondAsProxy(node, clientRequest, { ...baseDecision, ...match }, next)
   const service = objectKey(next.service)
   const decision = { ...baseDecision, ...match, service }

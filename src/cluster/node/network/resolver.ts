@@ -73,6 +73,7 @@ function sendQuery(node: NodeNetwork, call: NetworkCall, lookup: DnsLookup): voi
   const names = namesToTry(question, resolver)
   const name = names[index] ?? ''
   const { id, host, ...socketAddress } = bind(node, sender, destination)
+  // A DNS transaction ID has 16 bits.
   const dns = { id: hashString(`${id} ${name}`, state.seed) >>> 16, name, type: question.type }
   const packet: Packet = {
     protocol: 'udp',
@@ -118,8 +119,9 @@ export function continueLookup(
     return sendQuery(node, call, { ...lookup, index: index + 1 })
   if (result.kind === 'timed-out' && node.context.now < deadline) {
     const failures = lookup.failures + 1
-    if (result.isRefused !== true || failures < serversOf(lookup, resolver).length)
-      return sendQuery(node, call, { ...lookup, failures })
+    const hasUntriedServer = failures < serversOf(lookup, resolver).length
+    // A timeout is retried until the deadline, but a refused query only on another server.
+    if (result.isRefused !== true || hasUntriedServer) return sendQuery(node, call, { ...lookup, failures })
   }
   endLookup(node, call, result)
 }

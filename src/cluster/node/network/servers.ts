@@ -184,6 +184,7 @@ export function acceptQuery(node: NodeNetwork, delivered: DeliveredPacket<InFlig
   const recordsOf = (recordType: string) =>
     lookUpRecords(name, recordType, createServiceLister(node.state), corefile)
   const records = recordsOf(type)
+  // NODATA means that the name exists, but has no record of this type.
   const isNoData = records.length === 0 && type !== 'A' && recordsOf('A').length > 0
   const dns = { ...packet.dns, records, ...(isNoData && { isNoData }) }
   if (corefile.logs) appendAccessLog(node.disk, container, formatQueryLogLine(packet, dns), node.context)

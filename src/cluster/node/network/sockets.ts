@@ -74,6 +74,7 @@ function buildFirstPacket(request: NetworkRequest, endpoints: Omit<Tuple, 'proto
     }
   if (protocol === 'udp')
     return { protocol, ...endpoints, type: 'datagram', ttl, payloadBytes: request.body?.length ?? 0 }
+  // `localPort` identifies a keep-alive connection, which needs no new handshake.
   if (localPort === undefined)
     return { protocol: 'tcp', ...endpoints, type: 'syn', ttl, payloadBytes: 0, mss }
   const payloadBytes = getHttpMessageSize(`${method} ${path} HTTP/1.1`, request)

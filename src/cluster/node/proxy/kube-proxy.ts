@@ -151,10 +151,10 @@ export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: s
   const servers = disk.rules.get(service)?.servers ?? []
   // An Ingress load balancer can target a Service that has no rules for external traffic.
   if (servers.every(({ kind }) => kind === 'ClusterIP')) return lastSyncAt !== null
-  const hasEndpoints = (isExternal: boolean): boolean =>
-    servers.some(({ kind, realServers }) => (kind !== 'ClusterIP') === isExternal && realServers.length > 0)
+  const routesInternally = servers.some((rule) => rule.kind === 'ClusterIP' && rule.realServers.length > 0)
+  const routesExternally = servers.some((rule) => rule.kind !== 'ClusterIP' && rule.realServers.length > 0)
   // With `externalTrafficPolicy: Local`, the external rules only include Pods on this node.
-  return lastSyncAt !== null && (hasEndpoints(true) || !hasEndpoints(false))
+  return lastSyncAt !== null && (routesExternally || !routesInternally)
 }
 
 function handleHealthCheck(state: KubeProxyState, { from, message }: Delivery, context: Context): void {

@@ -129,14 +129,12 @@ function chooseEndpoints(
 ): readonly RealServer[] {
   const candidates = localOnly ? endpoints.filter(({ server }) => server.node === node.name) : endpoints
   const ready = candidates.filter((endpoint) => endpoint.ready)
+  if (ready.length === 0)
+    return candidates.filter((endpoint) => endpoint.servingTerminating).map(({ server }) => server)
   const hintedEndpoints = localOnly
     ? undefined
     : (filterByHint(ready, 'forNodes', node.name) ?? filterByHint(ready, 'forZones', node.zone))
-  const selectedEndpoints =
-    ready.length > 0
-      ? (hintedEndpoints ?? ready)
-      : candidates.filter((endpoint) => endpoint.servingTerminating)
-  return selectedEndpoints.map(({ server }) => server)
+  return (hintedEndpoints ?? ready).map(({ server }) => server)
 }
 
 /**

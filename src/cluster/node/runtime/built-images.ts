@@ -37,7 +37,7 @@ export function applyImageConfig(config: ContainerConfig, builtImage: BuiltImage
   const command = config.command ?? builtImage.entrypoint
   const args = config.args ?? (config.command === undefined ? builtImage.cmd : undefined)
   const workingDir = config.workingDir ?? builtImage.workingDir
-  const name = baseName([...(command ?? []), ...(args ?? [])][0] ?? '')
+  const name = baseName(command?.[0] ?? args?.[0] ?? '')
   const isScript = builtImage.files.some(
     ([path, entry]) => baseName(path) === name && entry.kind === 'file' && entry.text.startsWith('#!'),
   )

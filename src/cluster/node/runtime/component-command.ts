@@ -145,10 +145,8 @@ export function withFlagWarnings(
 }
 
 /**
- * Loads the database file from an etcd container's `--data-dir`. Unless that directory is on a volume, the
- * data is lost with the container.
- * Records the database file and quota for the etcd member that is about to start. Creates the file if it
- * doesn't exist.
+ * Records the database file and quota for the etcd member that is about to start, and creates the file if it
+ * doesn't exist. Unless `--data-dir` is on a volume, the data is lost with the container.
  */
 function loadEtcdData(state: ContainerdState, container: ContainerRecord, context: Context): void {
   const { status, config } = container
@@ -170,4 +168,4 @@ function loadEtcdData(state: ContainerdState, container: ContainerRecord, contex
 
 /** Returns the value of the last `--name=value` flag in `command`. */
 const getFlagValue = (command: readonly string[], name: string): string | undefined =>
-  command.findLast((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3)
+  command.findLast((arg) => arg.startsWith(`--${name}=`))?.slice(`--${name}=`.length)

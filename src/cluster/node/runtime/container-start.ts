@@ -50,6 +50,8 @@ import { startContainerProcess } from './shim.ts'
 import type { ContainerRecord, SandboxRecord } from './store.ts'
 import { getImageRecord } from './store.ts'
 
+/** containerd's `errorStartExitCode`. */
+const START_ERROR_EXIT_CODE = 128
 /** Microseconds to snapshot the image's layers and generate an OCI spec. */
 const CREATE_LATENCY = { base: 40_000, spread: 60_000 }
 /** Microseconds to start a shim and run `runc create` and `runc start`. */
@@ -207,8 +209,9 @@ function resolveBehavior(
   if (findComponent(image, context) !== undefined)
     return getNodeModule(context).withFlagWarnings(container.behavior, container, context)
   const isReadOnly = config?.readOnlyRoot === true
+  const isNonRoot = (config?.user?.uid ?? 0) !== 0
   const behavior =
-    config && (isReadOnly || (config.user?.uid ?? 0) !== 0)
+    config && (isReadOnly || isNonRoot)
       ? withUnwritableRoot(container.behavior, image, {
           isReadOnly,
           writable: listWritableMounts(config),
@@ -267,7 +270,7 @@ function failStart(
     ...container.status,
     state: 'CONTAINER_EXITED',
     finishedAt: context.now,
-    exitCode: 128,
+    exitCode: START_ERROR_EXIT_CODE,
     reason: 'StartError',
     message,
   }
@@ -280,7 +283,7 @@ function failStart(
     step: 'container-exited',
     ...podIdentity,
     container: name,
-    exitCode: 128,
+    exitCode: START_ERROR_EXIT_CODE,
     text,
   } as const
   context.cause = context.trace(exitEvent)
@@ -294,6 +297,7 @@ const NETWORK_ADDON_IMAGE = /\/(?:calico\/node|flannel|cilium|weave-kube)[:@]/
  * network is not ready.
  */
 function installNetworkPlugin({ disk }: ContainerdState, image: string, context: Context): void {
+  // For example, the match `/calico/node:` becomes `calico`.
   const name = NETWORK_ADDON_IMAGE.exec(image)?.[0].slice(1, -1).replace(/\/.*/, '')
   if (name === undefined || disk.programs === null) return
   const files = diskOf(disk.programs)

@@ -23,7 +23,7 @@ function findLockedDirectory(
     : undefined
 }
 
-function listRunningRivals(disk: ContainerdDisk, container: ContainerRecord): readonly ContainerRecord[] {
+function listLockContenders(disk: ContainerdDisk, container: ContainerRecord): readonly ContainerRecord[] {
   const directory = findLockedDirectory(disk, container)
   if (directory === undefined) return []
   return [...disk.containers.values()].filter(
@@ -34,7 +34,7 @@ function listRunningRivals(disk: ContainerdDisk, container: ContainerRecord): re
 /** Returns the behavior of a container that is about to start and has to wait for the lock, or else null. */
 export function waitForDataLock(disk: ContainerdDisk, container: ContainerRecord): Behavior | null {
   const { behavior } = container
-  if (behavior.runSeconds !== null || listRunningRivals(disk, container).length === 0) return null
+  if (behavior.runSeconds !== null || listLockContenders(disk, container).length === 0) return null
   const log = [{ afterSeconds: 1, line: LOCK_ERROR }]
   return deepFreeze({
     ...behavior,
@@ -49,8 +49,9 @@ export function waitForDataLock(disk: ContainerdDisk, container: ContainerRecord
 /** Passes the lock of a container that has exited to one that is waiting for it. */
 export function releaseDataLock(disk: ContainerdDisk, exitedId: string): void {
   const exited = disk.containers.get(exitedId)
+  // A container with `afterLock` was still waiting, so it never held the lock.
   if (exited === undefined || exited.behavior.afterLock !== undefined) return
-  const waiter = listRunningRivals(disk, exited).find(({ stopping }) => !stopping)
+  const waiter = listLockContenders(disk, exited).find(({ stopping }) => !stopping)
   const behavior = waiter?.behavior.afterLock
   if (waiter !== undefined && behavior !== undefined)
     disk.containers.set(waiter.status.id, deepFreeze({ ...waiter, behavior, exitsAt: null }))

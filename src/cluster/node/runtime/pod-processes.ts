@@ -11,10 +11,8 @@ import type { Behavior } from '../../images/index.ts'
 import { parseImage } from '../../images/index.ts'
 import { openContainerFiles } from './programs/container-system.ts'
 import type { ContainerdState } from './runtime-state.ts'
-import { scheduleExit } from './shim.ts'
+import { KILLED_EXIT_CODE, scheduleExit } from './shim.ts'
 import type { ContainerRecord } from './store.ts'
-
-const KILLED_EXIT_CODE = 137
 
 /**
  * A behavior's ports are cleared if the image's own program fails on startup, for example because of a port

@@ -53,13 +53,23 @@ export function findPodClient({ disk }: ContainerdState, pod: string, node: stri
   return null
 }
 
-/** Returns the `namespace/name` of any Pod on this node outside `kube-system`, or null if there is none. */
+/** Returns the `namespace/name` of a Pod outside `kube-system` with a ready sandbox on this node, or null. */
 export function findWorkloadPod({ disk }: ContainerdState): string | null {
   for (const { status } of disk.sandboxes.values()) {
     const { namespace, name } = status.metadata
     if (status.state === 'SANDBOX_READY' && namespace !== 'kube-system') return `${namespace}/${name}`
   }
   return null
+}
+
+/** A stream's client is the node, or a workload Pod if `inPods` is set. Null if there is no such Pod. */
+function findStreamClient(
+  state: ContainerdState,
+  { inPods }: ClientRequestDueMessage,
+  node: string,
+): RequestSender | null {
+  const pod = inPods === true ? findWorkloadPod(state) : ''
+  return pod === null ? null : findPodClient(state, pod, node)
 }
 
 /** Sends a request or DNS query for a program in a container. The program's task waits for the response. */
@@ -97,11 +107,10 @@ export function handleProgramRequests(
     return true
   }
   const { host } = context
-  // A simulated visitor is due to send a request, either from a workload Pod (`inPods`) or from the node.
+  // It is this node's turn in a request stream (see `request-streams.ts`).
   if (delivery.type === 'client-request-due') {
     const dueRequest = delivery as Delivery<ClientRequestDueMessage>
-    const pod = dueRequest.message.inPods === true ? findWorkloadPod(state) : ''
-    const client = pod === null ? null : findPodClient(state, pod, host)
+    const client = findStreamClient(state, dueRequest.message, host)
     if (client === null) return true
     handleClientRequestDue(dueRequest, context, (request, stream) =>
       sendNetworkRequest(

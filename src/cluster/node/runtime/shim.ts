@@ -10,7 +10,8 @@ import type { ContainerStatus } from './cri.ts'
 import { markStarted } from './records.ts'
 import type { ContainerdDisk, ContainerRecord } from './store.ts'
 
-const KILLED_EXIT_CODE = 137
+/** 128 plus the number of SIGKILL. */
+export const KILLED_EXIT_CODE = 137
 
 /** Tasks that are waiting for a process to exit, keyed by container ID. */
 export type StopWaiters = Record<string, Token[]>

@@ -112,6 +112,9 @@ export function countMissingBytes(disk: ContainerdDisk, image: string): number {
 const markNotReady = (record: SandboxRecord): SandboxRecord =>
   deepFreeze({ ...record, status: { ...record.status, state: 'SANDBOX_NOTREADY' } })
 
+/** containerd's `unknownExitCode`, for a process whose exit it didn't observe. */
+const UNKNOWN_EXIT_CODE = 255
+
 /** Marks running containers as exited with reason `Unknown`, and ready sandboxes as not ready. */
 export function recoverFromPowerLoss(disk: ContainerdDisk, now: Micros): void {
   disk.startingSandboxes.clear()
@@ -122,7 +125,7 @@ export function recoverFromPowerLoss(disk: ContainerdDisk, now: Micros): void {
       ...record.status,
       state: 'CONTAINER_EXITED',
       finishedAt: now,
-      exitCode: 255,
+      exitCode: UNKNOWN_EXIT_CODE,
       reason: 'Unknown',
     }
     disk.containers.set(id, deepFreeze({ ...record, status, exitsAt: null }))

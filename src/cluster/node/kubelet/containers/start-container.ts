@@ -68,8 +68,8 @@ export function* startContainer(
   const backOffOutcome = yield* doBackOff(snapshot, container)
   if (backOffOutcome !== null) return backOffOutcome
   yield* checkPullSecrets(pod)
-  const imageOutcome = yield* ensureImage(pod, container, involvedObject, sandboxConfig)
-  if (!imageOutcome.started) return imageOutcome
+  const imageFailure = yield* ensureImage(pod, container, involvedObject, sandboxConfig)
+  if (imageFailure !== null) return imageFailure
 
   const environment = yield* resolveEnvironment(pod, container, sandboxId)
   if (typeof environment === 'string')
@@ -133,8 +133,8 @@ function* doBackOff(
   })
   const detail = `back-off ${formatDuration(delay)} restarting failed container=${container.name} pod=${formatPod(pod)}`
   yield* setWaitingReason(uid, container.name, { reason: 'CrashLoopBackOff', message: detail })
-  // When a back-off begins, retry after the default delay, so that the next sync reports CrashLoopBackOff
-  // (as in Kubernetes 1.34). After that, wait until the back-off expires (as in 1.35).
+  // Kubernetes 1.35 waits until the back-off expires. Here, the first retry uses the default delay instead
+  // (as 1.34 did), because it takes another sync to report CrashLoopBackOff in the Pod's status.
   const isReported = getOwn(waitingReasons, container.name)?.message === detail
   return isReported ? { started: false, retryMicros: Math.min(remaining, RESYNC_PERIOD_MICROS) } : FAILED
 }
@@ -179,7 +179,10 @@ function* runPostStartOrKill(
     message: 'FailedPostStartHook',
   })
   const graceSeconds = pod.spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS
-  yield* stopAfterHook(null, pod, container, containerId, graceSeconds, 0)
+  // The hook runs within this task, so no other task waits for it.
+  const waiterToken = null
+  const elapsedSeconds = 0
+  yield* stopAfterHook(waiterToken, pod, container, containerId, graceSeconds, elapsedSeconds)
   const { exec, httpGet } = container.lifecycle?.postStart ?? {}
   const hook =
     exec === undefined
@@ -204,8 +207,8 @@ function* resolveEnvironment(
   sandboxId: string,
 ): Task<ReadonlyMap<string, string> | string> {
   const { env = [], envFrom, command, args } = container
-  const runsProgram = command !== undefined || args !== undefined
-  if (env.length === 0 && envFrom === undefined && !runsProgram) return NO_VARIABLES
+  const overridesCommand = command !== undefined || args !== undefined
+  if (env.length === 0 && envFrom === undefined && !overridesCommand) return NO_VARIABLES
   const references = listEnvironmentReferences(container)
   const readResult =
     references.length === 0 ? null : yield* readReferences(pod.metadata.namespace, references)
@@ -220,7 +223,7 @@ function* resolveEnvironment(
   let podIP = ''
   if (sandbox?.ok === true) podIP = sandbox.value.hostNetwork ? hostIP : sandbox.value.ip
   const hasVariableReferences = env.some(({ value = '' }) => value.includes('$('))
-  const services = runsProgram || hasVariableReferences ? yield* listLinkedServices(pod) : []
+  const services = overridesCommand || hasVariableReferences ? yield* listLinkedServices(pod) : []
   return makeEnvironmentVariables(pod, container, {
     data: readResult?.data ?? new Map(),
     podIP,
@@ -294,14 +297,14 @@ function* reportStartFailure(
 }
 
 /**
- * Pulls the container's image if its pull policy requires it. `STARTED` means that the image is available.
+ * Pulls the container's image if its pull policy requires it. Returns null if the image is available.
  */
 function* ensureImage(
   pod: Pod,
   container: Container,
   involvedObject: ObjectReference,
   sandboxConfig: PodSandboxConfig,
-): Task<StartOutcome> {
+): Task<StartOutcome | null> {
   const { uid } = pod.metadata
   const image = container.image ?? ''
   const nameError = imageNameError(image)
@@ -323,7 +326,7 @@ function* ensureImage(
     yield* traceRuntimeStep(() => buildImagePresentEvent(pod, container))
     const message = formatImagePresentMessage(image)
     yield* recordEvent({ object: involvedObject, type: 'Normal', reason: 'Pulled', message })
-    return STARTED
+    return null
   }
   if (policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`
@@ -340,12 +343,13 @@ function buildImagePresentEvent({ metadata }: Pod, { name: container, image = ''
   return { type: 'runtime', step: 'image-present', pod: key, uid, container, image, text }
 }
 
+/** Returns the failure, or null if the image was pulled. */
 function* pullImage(
   pod: Pod,
   container: Container,
   involvedObject: ObjectReference,
   sandboxConfig: PodSandboxConfig,
-): Task<StartOutcome> {
+): Task<StartOutcome | null> {
   const { uid } = pod.metadata
   const image = container.image ?? ''
   const key = `${uid}_${image}`
@@ -372,7 +376,7 @@ function* pullImage(
   }
   const message = formatPulledMessage(image, result.value.sizeBytes, pullMicros, totalMicros)
   yield* recordEvent({ object: involvedObject, type: 'Normal', reason: 'Pulled', message })
-  return STARTED
+  return null
 }
 
 function formatPulledMessage(image: string, bytes: number, pullMicros: number, totalMicros: number): string {

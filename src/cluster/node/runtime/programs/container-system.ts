@@ -38,7 +38,7 @@ import { getInstalledTools, imageFiles } from '../../../images/index.ts'
 import { baseImageOf } from '../built-images.ts'
 import type { ContainerConfig, ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
-import { scheduleExit } from '../shim.ts'
+import { KILLED_EXIT_CODE, scheduleExit } from '../shim.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
 import { getDiskSpace } from './disk-usage.ts'
 import { ensurePrograms } from './ensure-programs.ts'
@@ -56,10 +56,8 @@ const podMounts = new WeakMap<SandboxRecord, readonly Mount[]>()
 /** Renders /etc/hosts the way the kubelet writes it. */
 function renderHostsFile({ config, status }: SandboxRecord): string {
   const { hostname, fullName, hostNetwork } = config
-  const names =
-    fullName === undefined
-      ? hostname
-      : `${fullName}\t${hostname === fullName ? fullName.split('.')[0] : hostname}`
+  const shortName = hostname === fullName ? hostname.split('.')[0] : hostname
+  const names = fullName === undefined ? hostname : `${fullName}\t${shortName}`
   const managedEntries = hostNetwork
     ? `# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n${getMachineAddress(hostname)}\t${hostname}\n`
     : `# Kubernetes-managed hosts file.
@@ -150,6 +148,7 @@ function getCgroupMount(config: Pick<ContainerConfig, 'cpuLimit' | 'memoryLimit'
   if (cached !== undefined) return cached
   const { cpuLimit, memoryLimit } = config
   const tree = buildFileTree({
+    // The CFS quota and period in microseconds. One millicore is 100 microseconds of each period.
     '/cpu.max': `${cpuLimit === undefined ? 'max' : cpuLimit * 100} 100000\n`,
     '/memory.max': `${memoryLimit ?? 'max'}\n`,
   })
@@ -391,7 +390,7 @@ export class ContainerSystem implements System {
   exhaustMemory(): void {
     const { config, status } = this.container
     if (config?.memoryLimit !== undefined)
-      scheduleExit(this.state, status.id, 137, micros(0), this.context, 'OOMKilled')
+      scheduleExit(this.state, status.id, KILLED_EXIT_CODE, micros(0), this.context, 'OOMKilled')
   }
 
   setDispositions(dispositions: Dispositions): void {

@@ -19,6 +19,7 @@ import type { CriError, CriMethods } from '../cri.ts'
 import { criFailure, EMPTY_RESULT, notFoundError } from '../effects.ts'
 import { randomId } from '../record-store.ts'
 import type { ContainerdState } from '../runtime-state.ts'
+import { KILLED_EXIT_CODE } from '../shim.ts'
 import type { ContainerRecord } from '../store.ts'
 import { ensurePrograms } from './ensure-programs.ts'
 import { reportVolumeContents } from './file-reports.ts'
@@ -51,7 +52,8 @@ function resolveExecTarget(
   const execError = getExecError(resolveProgram(state, container, command, context), command[0] ?? '')
   // If the image isn't in the image catalog, assume that the program of an `ExecSync` call, such as a probe,
   // exists.
-  const assumeProgramExists = !('stdin' in call) && !isKnownImage(container.status.image)
+  const isExecSync = !('stdin' in call)
+  const assumeProgramExists = isExecSync && !isKnownImage(container.status.image)
   if (execError === '' || assumeProgramExists) return container
   const ociError = `OCI runtime exec failed: exec failed: unable to start container process: ${execError}: unknown`
   return {
@@ -85,7 +87,7 @@ export function handleExecTimeout(
   if (program === undefined || program.caller === null) return
   const { caller } = program
   program.caller = null
-  exitProgram(state, program, 137, context)
+  exitProgram(state, program, KILLED_EXIT_CODE, context)
   reply(state, caller, criFailure('DeadlineExceeded', 'timed out'), context)
 }
 
@@ -222,7 +224,8 @@ function closeMatchingStreams(
   const programs = ensurePrograms(state)
   programs.logListeners = programs.logListeners.filter((listener) => !matches(listener))
   for (const program of [...programs.running.values()])
-    if (program.listener !== null && matches(program.listener)) exitProgram(state, program, 137, context)
+    if (program.listener !== null && matches(program.listener))
+      exitProgram(state, program, KILLED_EXIT_CODE, context)
 }
 
 /** Handles `WriteVolume` by replacing all files in the volume. */

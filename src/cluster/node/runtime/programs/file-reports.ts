@@ -32,7 +32,7 @@ function previewNewestFiles(
   for (const [path, entry] of tree ?? [])
     if (entry.kind === 'file' && entry.at >= since && `${path}/`.startsWith(`${root}/`))
       matches.push([path.slice(root.length), entry.text, entry.at])
-  const newest = matches.sort((a, b) => b[2] - a[2]).slice(0, MAX_FILES)
+  const newest = matches.sort(([, , timeA], [, , timeB]) => timeB - timeA).slice(0, MAX_FILES)
   return Object.fromEntries(newest.map(([path, text]) => [path, toPreview(text)]))
 }
 

@@ -64,6 +64,7 @@ export function diskOf({ volumes }: Programs): FileTree {
 
 /** Creates a disk with the default directories and the given files. */
 export function newDisk(contents: Readonly<Record<string, string>>): FileTree {
+  // Each directory is created as the parent of a temporary file named `.`.
   const disk = buildFileTree({
     ...Object.fromEntries(DEFAULT_DIRECTORIES.map((path) => [`/${path}/.`, ''])),
     ...contents,

@@ -46,6 +46,7 @@ export function listVisibleProcesses(
       .flatMap((program) => [program, ...program.foreground])
       .map(({ pid, command, startedAt }) => ({ pid, command, startedAt, container: status.id, uid }))
     if (containerPrograms.some(({ isMain }) => isMain)) return programs
+    // The main process is a built-in server, which has no entry in `running`.
     const pid = index === 0 && !isShared ? 1 : FIRST_FREE_PID + index
     const { id, startedAt } = status
     return [{ pid, uid, command: behavior.command, startedAt, container: id }, ...programs]

@@ -19,7 +19,7 @@ import { CONTAINER_PROGRAMS } from '../../../images/index.ts'
 import type { Caller } from '../caller.ts'
 import { sendProgramRequest } from '../program-requests.ts'
 import type { ContainerdState } from '../runtime-state.ts'
-import { scheduleExit } from '../shim.ts'
+import { KILLED_EXIT_CODE, scheduleExit } from '../shim.ts'
 import type { SandboxRecord } from '../store.ts'
 import { ContainerSystem } from './container-system.ts'
 import { updateDiskUsage } from './disk-usage.ts'
@@ -44,7 +44,8 @@ import {
 /** A placeholder parent for daemonized programs, which have no parent program. */
 const DAEMON_PARENT = { id: -1, listener: null }
 const MAX_PROCESSES = 100
-const KILLED_EXIT_CODE = 137
+/** The result of a `program-wait` effect whose timeout expires. */
+const WAIT_TIMED_OUT = -1
 /** How many exit codes of children a program retains for `wait`. */
 const MAX_CHILD_EXIT_CODES = 100
 
@@ -200,6 +201,7 @@ function perform(
         { container, parent, listener, caller: null },
         context,
       )
+      // PID 0 means that the container is at its process limit.
       return { value: childId === null ? 0 : getSpawnedPid(state, program, nextId) }
     }
     case 'program-wait':
@@ -319,7 +321,7 @@ export function handleWakeup(
 ): void {
   const program = ensurePrograms(state).running.get(id)
   if (program?.waiting?.until === at)
-    resumeProgram(state, program, program.waiting.kind === 'child' ? -1 : undefined, context)
+    resumeProgram(state, program, program.waiting.kind === 'child' ? WAIT_TIMED_OUT : undefined, context)
 }
 
 /**
@@ -368,6 +370,7 @@ export function sendSignal(
   const { behavior } = state.disk.containers.get(targetContainerId) ?? {}
   if (behavior === undefined) return
   if (behavior.stopSeconds === null || signal === 'KILL') {
+    // Within its namespace, PID 1 ignores signals for which it has no handler, including SIGKILL.
     if (pid !== 1) scheduleExit(state, targetContainerId, 128 + signalNumber(signal), micros(0), context)
   } else if (signal === 'TERM' || signal === 'INT' || signal === 'QUIT')
     scheduleExit(state, targetContainerId, behavior.stopExitCode, seconds(behavior.stopSeconds), context)

@@ -83,6 +83,7 @@ export function readInput(
   return outcome
 }
 
+/** Resolves to the child's exit code, or to the negated number of a signal that interrupts the wait. */
 export function waitForChild(
   state: ContainerdState,
   program: RunningProgram,
@@ -102,7 +103,10 @@ export function waitForChild(
   )
 }
 
-/** Returns the exit code that `wait` reports for `pid`, or null if it must keep waiting. */
+/** The exit code of `wait` for a PID that isn't a child of the shell. */
+const NOT_A_CHILD_EXIT_CODE = 127
+
+/** Returns the exit code that `wait` reports for `pid` (see `WaitState.pid`), or null to keep waiting. */
 export function getChildExitCode(
   state: ContainerdState,
   program: RunningProgram,
@@ -111,7 +115,8 @@ export function getChildExitCode(
   if (pid < 0) return null
   const children = [...ensurePrograms(state).running.values()].filter(({ parent }) => parent === program.id)
   if (pid === 0) return children.length === 0 ? 0 : null
-  return children.some((child) => child.pid === pid) ? null : (program.childExitCodes[pid] ?? 127)
+  const isRunning = children.some((child) => child.pid === pid)
+  return isRunning ? null : (program.childExitCodes[pid] ?? NOT_A_CHILD_EXIT_CODE)
 }
 
 /** Recreates the timers of waiting programs after containerd restarts. */
