@@ -56,6 +56,8 @@ const FIRST_HOST_OCTET = 2
 
 /** In the numbered scheme, addresses are consecutive. This is the offset of each role's first machine. */
 const ROLE_OFFSETS = { 'control-plane': 0, prober: 3, etcd: 4, docker: 9, node: 10 } as const
+/** Keeps the address of a name without a number within the /16 subnet. */
+const HASHED_NUMBERS = 60_000
 const MAX_CONTROL_PLANES = 3
 
 const toNumberedOctets = (index: number): HostOctets => [
@@ -97,7 +99,8 @@ export function getMachineAddress(name: string): string {
   const machine = parseMachineName(name)
   if (machine?.naming === 'compact') return `172.30.${toCompactOctets(machine).join('.')}`
   const digits = /\d+$/.exec(name)?.[0]
-  const number = machine?.number ?? (digits === undefined ? hashString(name) % 60_000 : Number(digits))
+  const number =
+    machine?.number ?? (digits === undefined ? hashString(name) % HASHED_NUMBERS : Number(digits))
   return `172.18.${toNumberedOctets(ROLE_OFFSETS[machine?.role ?? 'node'] + number - 1).join('.')}`
 }
 

@@ -252,8 +252,8 @@ export function objectKey(object: KubeObject): ObjectKey {
 }
 
 const KEY_CACHE_SIZE = 1024
-// Every watcher of an object computes its key.
-// cache: at most `KEY_CACHE_SIZE` recent keys, indexed by a hash of the name's suffix. Caching pays off because every watcher of an object computes the same key.
+// Caching pays off because every watcher of an object computes the same key.
+// cache: at most `KEY_CACHE_SIZE` recent keys, indexed by a hash of the name's suffix.
 const keyCache: { readonly namespace: string; readonly name: string; readonly key: ObjectKey }[] = []
 
 /**

@@ -37,8 +37,8 @@ export function tryMergeOrderedList(
       getMergeKeyValue(originalItems[i], mergeKey) === keyValue
         ? i
         : indexOfKey(keyValue, originalItems, mergeKey)
-    if (keyValue === undefined || (originalIndex >= 0 && (matchedMask & (1 << originalIndex)) !== 0))
-      return undefined
+    const isAlreadyMatched = originalIndex >= 0 && (matchedMask & (1 << originalIndex)) !== 0
+    if (keyValue === undefined || isAlreadyMatched) return undefined
     if (originalIndex >= 0) {
       matchedMask |= 1 << originalIndex
       matchedCount++
@@ -49,7 +49,8 @@ export function tryMergeOrderedList(
     else if (originalIndex < 0) return undefined
     if (isPatched && (isDirective(patchItem) || (original === undefined && !isLiteralValue(patchItem))))
       return undefined
-    if (indexOfKey(keyValue, order, mergeKey) < i) return undefined
+    const isRepeatedInOrder = indexOfKey(keyValue, order, mergeKey) < i
+    if (isRepeatedInOrder) return undefined
     list[i] = (isPatched ? patchItem : originalItems[originalIndex]) ?? null
   }
   if (matchedCount !== originalItems.length || patchIndex !== patchItems.length) return undefined

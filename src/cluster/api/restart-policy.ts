@@ -16,12 +16,11 @@ export function shouldRestartContainer(
   { restartPolicy: podPolicy = 'Always' }: { readonly restartPolicy?: string },
   exitCode: number,
 ): boolean {
-  const matchesRule = restartPolicyRules?.some(
-    ({ action, exitCodes }) =>
-      action === 'Restart' &&
-      exitCodes !== undefined &&
-      (exitCodes.values ?? []).includes(exitCode) === (exitCodes.operator === 'In'),
-  )
+  const matchesRule = restartPolicyRules?.some(({ action, exitCodes }) => {
+    if (action !== 'Restart' || exitCodes === undefined) return false
+    const isListed = (exitCodes.values ?? []).includes(exitCode)
+    return exitCodes.operator === 'In' ? isListed : !isListed
+  })
   const policy = restartPolicy ?? podPolicy
   return matchesRule === true || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0)
 }

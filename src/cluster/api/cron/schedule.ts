@@ -112,6 +112,7 @@ function addRange(text: string, { min, max, names }: Bounds, values: Set<number>
   else if (high !== undefined) end = parseIntOrName(high, min, names)
   if (extraSteps.length > 0) throw new CronSyntaxError(`too many slashes: ${text}`)
   const step = stepText === undefined ? 1 : parseIntOrName(stepText, min)
+  // `5/15` is short for `5-<max>/15`.
   if (stepText !== undefined && high === undefined) end = max
   if (start < min) throw new CronSyntaxError(`beginning of range (${start}) below minimum (${min}): ${text}`)
   if (end > max) throw new CronSyntaxError(`end of range (${end}) above maximum (${max}): ${text}`)
@@ -155,7 +156,9 @@ export function nextScheduleTime(schedule: Schedule, zone: TimeZone, micros: num
     const localDay = Math.floor(localSeconds / DAY)
     const date = civilFromDays(localDay)
     if (!month.values.has(date.month)) {
-      at = startOfDay(zone, daysFromCivil(date.year + (date.month === 12 ? 1 : 0), (date.month % 12) + 1, 1))
+      const nextMonthStart =
+        date.month === 12 ? daysFromCivil(date.year + 1, 1, 1) : daysFromCivil(date.year, date.month + 1, 1)
+      at = startOfDay(zone, nextMonthStart)
       continue
     }
     const [matchesDayOfMonth, matchesDayOfWeek] = [
@@ -181,6 +184,7 @@ export function nextScheduleTime(schedule: Schedule, zone: TimeZone, micros: num
 
 /** Returns the start of a local day, in Unix seconds. */
 function startOfDay(zone: TimeZone, day: number): number {
+  // The offset at midnight is unknown, so start from the largest one and advance until the day has started.
   const earliest = day * DAY - Math.max(zone.standardOffset, zone.dst?.offset ?? zone.standardOffset)
   for (let at = earliest; ; at += HOUR / 2) if (at + getUtcOffset(zone, at) >= day * DAY) return at
 }

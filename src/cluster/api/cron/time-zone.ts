@@ -59,6 +59,7 @@ function parseRule(rule: string): TimeZone {
   return { standardOffset, dst: { offset, start: parseTransition(start), end: parseTransition(end) } }
 }
 
+/** Parses `M<month>.<week>.<weekday>[/<time>]`. POSIX defaults the time to 02:00. */
 function parseTransition(text: string): DstTransition {
   const [day = '', time = '2'] = text.split('/')
   const [month = 0, week = 0, weekday = 0] = day.slice(1).split('.').map(Number)

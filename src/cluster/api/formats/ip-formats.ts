@@ -54,7 +54,7 @@ function toBitString(address: string): string {
   return head + tail.padStart(128 - head.length, '0')
 }
 
-/** Splits the address of a valid CIDR into its network bits and host bits. */
+/** Splits the address of a valid CIDR into its network and host bits, each as a string of binary digits. */
 export function splitCIDR(text: string): { readonly network: string; readonly host: string } {
   const [address = '', length] = text.split('/')
   const bits = toBitString(address)

@@ -45,7 +45,9 @@ function isValidDnsName(value: string, limit: number, allowDots: boolean): boole
     const code = value.charCodeAt(i)
     const isSeparator = code === HYPHEN || (allowDots && code === DOT)
     if (!isSeparator && !isLowerOrDigit(code)) return false
-    if (isSeparator && (previous === DOT || (code === DOT && previous === HYPHEN))) return false
+    const isLabelStart = previous === DOT
+    const endsLabelWithHyphen = code === DOT && previous === HYPHEN
+    if ((isLabelStart && isSeparator) || endsLabelWithHyphen) return false
     previous = code
   }
   return previous !== DOT && previous !== HYPHEN

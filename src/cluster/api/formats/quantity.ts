@@ -15,6 +15,13 @@ const SUFFIX_ERROR = "unable to parse quantity's suffix"
 
 const NUMERIC_ERROR = 'unable to parse numeric part of quantity'
 
+/** The largest power of ten that `scaleToNano` multiplies or divides by. */
+const MAX_EXPONENT = 400
+/** The powers of ten of a nano-unit and a milli-unit. */
+const NANO_SCALE = -9
+const MILLI_SCALE = -3
+/** Every number with this many decimal digits fits in an int64. */
+const MAX_INT64_DIGITS = 18
 const NANO_PER_UNIT = 1_000_000_000n
 const NANO_PER_MILLI = 1_000_000n
 const MAX_NANO = 9_223_372_036_854_775_807n * NANO_PER_UNIT
@@ -57,7 +64,7 @@ export function parseQuantity(text: string): Quantity | { readonly error: string
   if (suffix === undefined) return { error: SUFFIX_ERROR }
   // Upstream's int64 parser treats a missing number as zero, so `Mi` parses as 0. Its arbitrary-precision
   // parser requires digits.
-  const needsArbitraryPrecision = suffix.base === 2 ? suffix.exponent >= 50 : suffix.exponent < -9
+  const needsArbitraryPrecision = suffix.base === 2 ? suffix.exponent >= 50 : suffix.exponent < NANO_SCALE
   if (integer + fraction === '' && needsArbitraryPrecision) return { error: NUMERIC_ERROR }
 
   let nano = scaleToNano(BigInt(`0${integer}${fraction}`), fraction.length, suffix)
@@ -93,7 +100,7 @@ export function normalizeQuantity(
 ): { readonly text: string } | { readonly error: string } {
   const trimmed = text.trim()
   const scale = getPreservedScale(trimmed)
-  if (scale !== undefined && (!inResourceList || scale >= -3)) return { text: trimmed }
+  if (scale !== undefined && (!inResourceList || scale >= MILLI_SCALE)) return { text: trimmed }
   const parsed = parseQuantity(trimmed)
   if ('error' in parsed) return parsed
   if (!inResourceList) return { text: formatQuantity(parsed) }
@@ -118,7 +125,7 @@ function getPreservedScale(text: string): number | undefined {
   }
   const shifted = digits + fraction
   const scale = suffix.exponent - fraction.length
-  const fits = shifted.length <= 18 && scale >= -9 && scale % 3 === 0
+  const fits = shifted.length <= MAX_INT64_DIGITS && scale >= NANO_SCALE && scale % 3 === 0
   return fits && !shifted.endsWith('000') && !shifted.startsWith('0') ? scale : undefined
 }
 
@@ -138,10 +145,10 @@ function scaleToNano(digits: bigint, fractionDigits: number, suffix: Suffix): bi
     const scaled = (digits << BigInt(suffix.exponent)) * NANO_PER_UNIT
     return divideUp(scaled, powerOfTen(fractionDigits))
   }
-  const exponent = suffix.exponent - fractionDigits + 9
+  const exponent = suffix.exponent - fractionDigits - NANO_SCALE
   // Clamp extreme exponents, whose powers of ten would be too large to compute.
-  if (exponent < -400) return 1n
-  if (exponent > 400) return digits * powerOfTen(400)
+  if (exponent < -MAX_EXPONENT) return 1n
+  if (exponent > MAX_EXPONENT) return digits * powerOfTen(MAX_EXPONENT)
   return exponent >= 0 ? digits * powerOfTen(exponent) : divideUp(digits, powerOfTen(-exponent))
 }
 
@@ -181,7 +188,7 @@ function formatDecimal(nano: bigint, asExponent: boolean): string {
     mantissa /= 1000n
     step++
   }
-  const exponent = step * 3 - 9
+  const exponent = step * 3 + NANO_SCALE
   if (asExponent) return exponent === 0 ? `${mantissa}` : `${mantissa}e${exponent}`
   return `${mantissa}${DECIMAL_SUFFIXES[step] ?? ''}`
 }

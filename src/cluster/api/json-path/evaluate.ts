@@ -85,6 +85,7 @@ function applySlice(step: Extract<Step, { step: 'slice' }>, list: readonly Json[
   let from = step.from ?? 0
   let to = step.isSingleIndex ? from + 1 : (step.to ?? length)
   if (from < 0) from += length
+  // The single index `[-1]` has `to` 0, which then means the end of the list.
   if (to < 0 || (to === 0 && step.isSingleIndex)) to += length
   if (from === to) return []
   if (from >= length || from < 0) throw outOfBounds(from)

@@ -204,7 +204,7 @@ function readBracket(reader: Reader): readonly Step[] {
 /** Reads a filter such as `[?(@.type=="Ready")]`. A parenthesis inside a quoted string does not end it. */
 function readFilter(reader: Reader): Step {
   const { text } = reader
-  const start = reader.position + 3
+  const start = reader.position + '[?('.length
   let quote = ''
   let end = start
   for (; quote !== '' || text.charAt(end) !== ')'; end++) {
@@ -215,7 +215,7 @@ function readFilter(reader: Reader): Step {
     else if (quote === '' && (char === '"' || char === "'")) quote = char
   }
   if (text.charAt(end + 1) !== ']') throw new TemplateError('unclosed array expect ]')
-  reader.position = end + 2
+  reader.position = end + ')]'.length
   const inner = text.slice(start, end)
   const [, left, operator = '', right = ''] = /^([^!<>=]+)([!<>=]+)(.+)$/.exec(inner) ?? []
   if (left === undefined) return { step: 'filter', left: parseSteps(inner), operator: 'exists', right: [] }

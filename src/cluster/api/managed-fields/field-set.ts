@@ -17,7 +17,7 @@ export function isEmpty(set: FieldSet): boolean {
 
 const INTERN_TABLE_SIZE = 8192
 // Thousands of objects have equal sets, which can share one instance.
-// cache: at most `INTERN_TABLE_SIZE` recent field sets, indexed by hash, so that thousands of objects with equal sets can share one instance.
+// cache: at most `INTERN_TABLE_SIZE` recent field sets, indexed by hash.
 const internTable: (FieldSet | undefined)[] = new Array(INTERN_TABLE_SIZE).fill(undefined)
 
 /**

@@ -142,13 +142,9 @@ function compareField(
   const defaultValue = shape.alwaysPresent.has(name) ? zeroValue : undefined
   const from = before ?? defaultValue
   const to = after ?? defaultValue
-  if (
-    name === 'metadata' &&
-    ignored !== undefined &&
-    fieldShape.form === 'map' &&
-    isJsonObject(from) &&
-    isJsonObject(to)
-  )
+  // Nested metadata, such as a Pod template's, is compared without `ignored`, so all its fields are managed.
+  const isRootMetadata = name === 'metadata' && ignored !== undefined
+  if (isRootMetadata && fieldShape.form === 'map' && isJsonObject(from) && isJsonObject(to))
     compareNested('f:metadata', changes, (inner) =>
       compareObjects(from, to, fieldShape, inner, UNMANAGED_METADATA_FIELDS),
     )
@@ -207,10 +203,10 @@ function compareItems(
   { keys, item: itemShape }: Shape & { readonly form: 'list' },
   changes: MutableChanges,
 ): void {
-  if (
+  const hasSameKeyOrder =
     before.length === after.length &&
     after.every((element, i) => isSameItem(element, before[i] ?? null, keys))
-  ) {
+  if (hasSameKeyOrder) {
     for (const [i, element] of after.entries())
       if (element !== before[i]) compare(before[i], element, itemShape, itemKey(element, keys), changes)
     return

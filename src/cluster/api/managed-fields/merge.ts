@@ -32,16 +32,20 @@ function mergeList(
   const configByKey = new Map(config.map((element) => [itemKey(element, keys), element]))
   const pendingItems = [...configByKey]
   const result: Json[] = []
-  const mergeNextItem = (): string => {
+  const mergedKeys = new Set<string>()
+  const mergeNextItem = (): void => {
     const [key = '', element = null] = pendingItems.shift() ?? []
     result.push(mergeAppliedConfig(liveByKey.get(key), element, itemShape))
-    return key
+    mergedKeys.add(key)
   }
-  const mergedKeys = new Set<string>()
   for (const element of liveItems) {
     const key = itemKey(element, keys)
-    if (!configByKey.has(key)) result.push(element)
-    else while (!mergedKeys.has(key)) mergedKeys.add(mergeNextItem())
+    if (!configByKey.has(key)) {
+      result.push(element)
+      continue
+    }
+    // Emit the applied items up to and including this one, to preserve their order.
+    while (!mergedKeys.has(key)) mergeNextItem()
   }
   while (pendingItems.length > 0) mergeNextItem()
   return result
@@ -84,7 +88,7 @@ function pruneChild(
   if (removedChild === undefined) return value
   const retainedChild = getOwn(retained, key)
   if (retainedChild === undefined) return undefined
-  return isEmpty(removedChild) || isEmpty(retainedChild)
-    ? value
-    : removeFields(value, removedChild, retainedChild, shape)
+  // An empty child set is a leaf: it stands for the field itself (see `NO_FIELDS`), which is retained here.
+  const isLeaf = isEmpty(removedChild) || isEmpty(retainedChild)
+  return isLeaf ? value : removeFields(value, removedChild, retainedChild, shape)
 }

@@ -192,12 +192,12 @@ function copy(document: Json, operation: JsonObject, state: PatchState): Json {
  * value arbitrarily large.
  */
 function estimateSize(value: Json, limit: number): number {
-  if (typeof value === 'string') return value.length + 2
-  if (typeof value !== 'object' || value === null) return 4
-  let size = 2
+  if (typeof value === 'string') return value.length + '""'.length
+  if (typeof value !== 'object' || value === null) return 'null'.length
+  let size = '{}'.length
   for (const [key, member] of Object.entries(value)) {
     if (size >= limit) break
-    size += key.length + 3 + estimateSize(member, limit - size)
+    size += key.length + '"":'.length + estimateSize(member, limit - size)
   }
   return Math.min(size, limit)
 }

@@ -74,11 +74,9 @@ export function normalizeElementOrder(
     // Once all server-only elements are placed, the original position no longer matters.
     const originalIndex =
       isKeyed && nextServerOnly >= serverOnlyIndices.length ? -1 : indexOfElement(original, element, key)
-    for (
-      let serverOnlyIndex = serverOnlyIndices[nextServerOnly];
-      originalIndex >= 0 && serverOnlyIndex !== undefined;
-      serverOnlyIndex = serverOnlyIndices[nextServerOnly]
-    ) {
+    while (originalIndex >= 0) {
+      const serverOnlyIndex = serverOnlyIndices[nextServerOnly]
+      if (serverOnlyIndex === undefined) break
       const serverOnlyElement = list[serverOnlyIndex] ?? null
       const serverOnlyOriginalIndex = indexOfElement(original, serverOnlyElement, key)
       if (serverOnlyOriginalIndex < 0 || serverOnlyOriginalIndex >= originalIndex) break

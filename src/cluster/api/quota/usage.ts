@@ -171,20 +171,19 @@ function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, { spe
       const { priorityClassName: name = '' } = spec
       if (operator === 'Exists') return name !== ''
       if (operator === 'DoesNotExist') return name === ''
-      return (name !== '' && values.includes(name)) === (operator === 'In')
+      const isListed = name !== '' && values.includes(name)
+      return operator === 'In' ? isListed : !isListed
     }
     case 'CrossNamespacePodAffinity':
-      return [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].some((affinity) =>
-        [
-          ...(affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-          ...(affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
-            (term) => term.podAffinityTerm,
-          ),
-        ].some(
+      return [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].some((affinity) => {
+        const required = affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+        const preferred = affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
+        const terms = [...required, ...preferred.map((term) => term.podAffinityTerm)]
+        return terms.some(
           ({ namespaces = [], namespaceSelector }) =>
             namespaces.length > 0 || namespaceSelector !== undefined,
-        ),
-      )
+        )
+      })
     default:
       return false
   }

@@ -277,7 +277,9 @@ function findInvalidByte(text: string): number {
   const invalidIndex = text.search(/[^A-Za-z0-9+/=]/)
   if (invalidIndex >= 0) return invalidIndex
   const padding = text.indexOf('=')
-  return padding >= 0 && padding % 4 < 2 ? padding : text.length - (text.length % 4)
+  // Base64 has groups of four characters, of which only the last two may be padding.
+  const isPaddingMisplaced = padding >= 0 && padding % 4 < 2
+  return isPaddingMisplaced ? padding : text.length - (text.length % 4)
 }
 
 function throwTypeError(value: Json, type: FieldType, struct: string, state: DecodeState): never {

@@ -216,10 +216,7 @@ const COMMON_FIELD_DESCRIPTIONS: Readonly<Record<string, string>> = {
 export function findFieldDescription(type: string, field?: string): string | undefined {
   if (field === undefined) return DESCRIPTIONS_BY_NAME.get(type)
   const description = DESCRIPTIONS_BY_NAME.get(`${type}.${field}`)
-  return (
-    description ??
-    (DESCRIPTIONS_BY_NAME.has(type) && Object.hasOwn(COMMON_FIELD_DESCRIPTIONS, field)
-      ? COMMON_FIELD_DESCRIPTIONS[field]
-      : undefined)
-  )
+  if (description !== undefined) return description
+  const isCommonField = DESCRIPTIONS_BY_NAME.has(type) && Object.hasOwn(COMMON_FIELD_DESCRIPTIONS, field)
+  return isCommonField ? COMMON_FIELD_DESCRIPTIONS[field] : undefined
 }

@@ -61,7 +61,8 @@ function unescapeValue(raw: string): ParseResult<string> {
       continue
     }
     i++
-    const escaped = String.fromCodePoint(...(i < raw.length ? [raw.codePointAt(i) ?? 0] : []))
+    const codePoint = raw.codePointAt(i)
+    const escaped = codePoint === undefined ? '' : String.fromCodePoint(codePoint)
     if (escaped !== '\\' && escaped !== ',' && escaped !== '=')
       return { error: `invalid escape sequence: \\${escaped}` }
     value += escaped
