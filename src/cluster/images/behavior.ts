@@ -180,6 +180,8 @@ const defaultCommands: Readonly<Record<string, readonly string[]>> = {
 }
 const SHELL: readonly string[] = ['sh']
 
+/** The time that a built-in server takes to exit after SIGTERM. */
+const SERVER_STOP_SECONDS = 0.1
 /** 128 + SIGKILL. */
 const OOM_EXIT_CODE = 137
 
@@ -215,6 +217,7 @@ function applyAnnotations(
   const exitCode = parseExitCode(read('exit-code'))
   const hasRunAnnotations = log !== undefined || runSeconds !== undefined || exitCode !== undefined
   const isProgram = command !== null && !hasRunAnnotations && !EMPTY_LOOP_PATTERN.test(command.join(' '))
+  // An exit code alone makes a process that would otherwise run forever exit after one second.
   const hasAnnotatedExit = runSeconds !== undefined || (exitCode !== undefined && run.runSeconds === null)
   const defaultRunSeconds = isProgram ? null : run.runSeconds
   const exitAfterSeconds = hasAnnotatedExit ? (runSeconds ?? 1) : defaultRunSeconds
@@ -227,6 +230,9 @@ function applyAnnotations(
       : findOomSeconds(memory, container.memoryLimit)
   const isKilled =
     oomAfterSeconds !== undefined && (exitAfterSeconds === null || oomAfterSeconds < exitAfterSeconds)
+  // The server in the `kubernetes-bootcamp` image has no SIGTERM handler, so its Pods stay Terminating for
+  // the full grace period.
+  const ignoresSigterm = name === 'kubernetes-bootcamp' && profile !== STUB_PROFILE
   const loopbackPorts = findLoopbackPorts([name, ...(container.command ?? []), ...(container.args ?? [])])
   return {
     startSeconds: parseSeconds(read('start-seconds')) ?? (command === null ? profile.startSeconds : 0),
@@ -245,10 +251,7 @@ function applyAnnotations(
     log: log === undefined ? defaultLog : toLogLines(log),
     ports: command === null ? resolvePorts(profile, container) : [],
     ...(command === null && loopbackPorts.length > 0 && { loopbackPorts }),
-    // The server in the `kubernetes-bootcamp` image has no SIGTERM handler, so its Pods stay Terminating for
-    // the full grace period.
-    stopSeconds:
-      command === null && (name !== 'kubernetes-bootcamp' || profile === STUB_PROFILE) ? 0.1 : null,
+    stopSeconds: command === null && !ignoresSigterm ? SERVER_STOP_SECONDS : null,
     stopExitCode: 0,
     command: command ?? (Object.hasOwn(defaultCommands, name) ? defaultCommands[name] : undefined) ?? [name],
     isProgram,
@@ -383,19 +386,16 @@ function resolveCommand(
 ): readonly string[] | null {
   const entrypoint = Object.hasOwn(ENTRYPOINTS, image) ? ENTRYPOINTS[image] : undefined
   const client = Object.hasOwn(CLIENT_ENTRYPOINTS, image) ? CLIENT_ENTRYPOINTS[image] : undefined
-  if (
-    client !== undefined &&
-    command === undefined &&
-    !isKnownProgram((args[0] ?? '').replace(/^\/(?:.*\/)?/, ''))
-  )
-    return [client, ...args]
+  if (client !== undefined && command === undefined) {
+    const programName = (args[0] ?? '').replace(/^\/(?:.*\/)?/, '')
+    if (!isKnownProgram(programName)) return [client, ...args]
+  }
   const argv = [...(command ?? entrypoint ?? []), ...args]
   if (entrypoint !== undefined && command === undefined) return argv
   if (argv.length === 0) return profile.role === 'shell' ? SHELL : null
   if (command === undefined && profile.role !== 'shell' && !isExecutedByEntrypoint(args, image)) return null
-  return isDefaultServerCommand(argv, image) || !shouldInterpretCommand(argv, volumeMounts, image)
-    ? null
-    : argv
+  if (isDefaultServerCommand(argv, image)) return null
+  return shouldInterpretCommand(argv, volumeMounts, image) ? argv : null
 }
 
 /**
@@ -465,6 +465,7 @@ export function withPortConflict(behavior: Behavior, image: string, port: number
     name === 'nginx'
       ? buildNginxBindFailureLog(port)
       : [...behavior.log, { afterSeconds: 2, line: errorLine }]
+  // Exit just after the last line of `buildNginxBindFailureLog`.
   return deepFreeze({ ...behavior, runSeconds: 2.6, exitCode: 1, ports: [], log })
 }
 
@@ -506,8 +507,10 @@ const EMPTY_LOOP_PATTERN = /^\S*sh -c while (?:true|:) *; *do *(?:(?::|true) *;?
 function detectCpuStress({ command = [], args = [] }: BehaviorInput): string | undefined {
   const argv = [...command, ...args]
   if (BUSY_SCRIPT_PATTERNS.some((pattern) => pattern.test(argv.join(' ')))) return '1'
-  const cpuCount = argv[argv.findIndex((arg) => /^--?cpus?$/.test(arg)) + 1] ?? ''
-  return /^\d+$/.test(cpuCount) && argv.some((arg) => /^--?cpus?$/.test(arg)) ? cpuCount : undefined
+  const flagIndex = argv.findIndex((arg) => /^--?cpus?$/.test(arg))
+  if (flagIndex < 0) return undefined
+  const cpuCount = argv[flagIndex + 1] ?? ''
+  return /^\d+$/.test(cpuCount) ? cpuCount : undefined
 }
 
 /**

@@ -266,7 +266,7 @@ export function isApiserverUrl(url: string): boolean {
   const [, scheme, host = '', port] = URL_PATTERN.exec(url) ?? []
   const isLocal = /^(?:127\.0\.0\.1|localhost|kubernetes)$/.test(host)
   const machine = parseMachineName(findMachineNameByAddress(host) ?? host)
-  return scheme === 'https' && port === '6443' && (isLocal || machine?.role === 'control-plane')
+  return scheme === 'https' && port === String(API_PORT) && (isLocal || machine?.role === 'control-plane')
 }
 
 const etcdUnreachable = (url: string, cause: string): ComponentFailure => ({

@@ -59,6 +59,7 @@ export function appendToLog(log: LogChunks, text: string, at: Micros): LogChunks
     lastChunk.push(Object.freeze({ at, text: truncateLine(line) }))
   }
   chunks.push(Object.freeze(lastChunk))
+  // Keep one extra chunk, because the last one may be nearly empty.
   return Object.freeze(chunks.slice(-Math.ceil(MAX_LINES / LINES_PER_CHUNK) - 1))
 }
 

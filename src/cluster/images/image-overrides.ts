@@ -101,9 +101,9 @@ export function findImageOverride(
   const commandLine = [...command, ...args].join(' ')
   for (const images of [userOverrides ?? {}, BUILT_IN_OVERRIDES])
     for (const name in images) {
-      const match = matchesImage(name, image)
-        ? [images[name] ?? []].flat().find((override) => commandLine.includes(override.command ?? ''))
-        : undefined
+      if (!matchesImage(name, image)) continue
+      const overrides = [images[name] ?? []].flat()
+      const match = overrides.find((override) => commandLine.includes(override.command ?? ''))
       if (match !== undefined) return match
     }
   return undefined

@@ -19,6 +19,7 @@ const DEFAULT_ROOT = '/usr/share/nginx/html'
 /** Stops the recursion if files include each other. */
 export const MAX_INCLUDE_DEPTH = 5
 
+/** Matches a comment, a double-quoted (group 1) or single-quoted (2) string, a delimiter (3), or a word. */
 export const NGINX_TOKEN_PATTERN =
   /#[^\n]*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|([{};])|(?:\$\{\w+\}|\\.|[^\s{};"'#])(?:\$\{\w+\}|\\.|[^\s{};])*/g
 
@@ -218,6 +219,7 @@ function buildProxyRoute(
       : findDirectives(upstream.children, 'server').map(({ args }) => args[0] ?? '')
   const port = scheme === 'https' ? 443 : 80
   const rest = request.path.slice((locationArgs.at(-1) ?? '').length)
+  // If the URL contains variables, its path replaces the entire request path.
   const rewrittenPath = rawUrl.includes('$') ? path : path + rest
   const headers = findDirectives(directives, 'proxy_set_header').map(
     ({ args: [header = '', value = ''] }) => [header.toLowerCase(), expandVariables(value, request)] as const,

@@ -95,8 +95,9 @@ function validateFile(files: Files, path: string, outerBlock: string, depth: num
     tokens = []
     // A `}` must follow a complete directive and close an open block. A `{` or `;` must follow a directive name.
     const isUnexpected =
-      delimiter === '}' ? name !== undefined || openBlocks.pop() === undefined : name === undefined
+      delimiter === '}' ? name !== undefined || openBlocks.length === 0 : name === undefined
     if (isUnexpected) return errorAt(index, `unexpected "${delimiter}"`)
+    if (delimiter === '}') openBlocks.pop()
     if (name === undefined) continue
     if (!isData && !DIRECTIVE_PREFIXES.has(name.split('_')[0] ?? ''))
       return errorAt(index, `unknown directive "${name}"`)

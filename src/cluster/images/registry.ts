@@ -169,10 +169,9 @@ function hasTag(
       ? { ...range, lastMinor: range.lastMinor + minorMargin }
       : range,
   )
-  return [
-    ...extendedRanges,
-    ...(newest.lastMajor - oldest.major >= MIN_MAJOR_SPAN ? [futureMajors] : []),
-  ].some(
+  const acceptsFutureMajors = newest.lastMajor - oldest.major >= MIN_MAJOR_SPAN
+  if (acceptsFutureMajors) extendedRanges.push(futureMajors)
+  return extendedRanges.some(
     (range) =>
       Number(major) >= range.major &&
       Number(major) <= range.lastMajor &&
@@ -267,8 +266,9 @@ export function isAssumedToExist(image: string): boolean {
  */
 export function findNearestImage(image: string): string | null {
   const { name, tag } = parseImage(image)
+  const maxDistance = name.length < 5 ? 1 : 2
   const similarName = Object.keys(OFFICIAL_IMAGES).find(
-    (official) => editDistance(official, name) <= (name.length < 5 ? 1 : 2),
+    (official) => editDistance(official, name) <= maxDistance,
   )
   if (similarName === undefined) return null
   if (tag !== 'latest' && lookUpImage(`${similarName}:${tag}`) === 'found') return `${similarName}:${tag}`

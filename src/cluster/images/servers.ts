@@ -46,6 +46,7 @@ const IMAGE_BY_SERVER_PROGRAM: Readonly<Record<string, string>> = {
   whoami: 'whoami',
 }
 
+/** True if the server only prints its version or help, tests its configuration, or sends a signal. */
 const isOneShotCommand = (args: readonly string[]): boolean =>
   args.some((arg) => /^-(?:[vVtTh?]|-version|-help|s)$/.test(arg))
 
@@ -82,6 +83,7 @@ function* serve(
     )
     return 1
   }
+  // No child has PID -1, so only a signal ends that wait.
   yield* content === null ? waitForShutdown() : waitFor(-1)
   return 0
 }
@@ -165,8 +167,8 @@ function* servePages(run: Run): Task<number> {
 
 const python: LongProgram = function* (run) {
   if (run.args.includes('http.server')) return yield* servePages(run)
-  const [, printArgument] =
-    /^\s*print\((['"])(.*)\1\)\s*$/.exec(run.args[run.args.indexOf('-c') + 1] ?? '')?.slice(1) ?? []
+  const script = run.args[run.args.indexOf('-c') + 1] ?? ''
+  const printArgument = /^\s*print\((['"])(.*)\1\)\s*$/.exec(script)?.[2]
   if (printArgument !== undefined) {
     yield* run.streams.stdout.write(`${printArgument}\n`)
     return 0

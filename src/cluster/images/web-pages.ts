@@ -62,19 +62,24 @@ const tagOf = ({ image }: WebServer): string => parseImage(image).tag
 const toRelativePath = (path: string): string => path.replace(/[?#].*$/, '').replace(/^\/+/, '')
 
 /**
- * Looks up a path under a document root. Returns `=` followed by the file's contents, `missing`, `forbidden`
+ * Looks up a path under a document root. Returns the file, or else `missing`, `forbidden`
  * for a directory without an index page, or `moved` for a directory requested without a trailing slash.
  */
-function lookUpFile({ files }: WebServer, rootDirectory: string, path: string, requestPath = path): string {
+function lookUpFile(
+  { files }: WebServer,
+  rootDirectory: string,
+  path: string,
+  requestPath = path,
+): { readonly text: string } | 'missing' | 'forbidden' | 'moved' {
   const root = joinPath('/', rootDirectory)
   const fullPath = joinPath(root, toRelativePath(decodePath(path)))
   if (fullPath !== root && !fullPath.startsWith(`${root === '/' ? '' : root}/`)) return 'missing'
   const entry = files.find(fullPath)
-  if (entry?.kind === 'file') return `=${entry.text}`
+  if (entry?.kind === 'file') return entry
   if (entry === undefined) return 'missing'
   if (!requestPath.replace(/[?#].*$/, '').endsWith('/')) return 'moved'
   const index = files.find(`${fullPath}/index.html`)
-  return index?.kind === 'file' ? `=${index.text}` : 'forbidden'
+  return index?.kind === 'file' ? index : 'forbidden'
 }
 
 const decodePath = (path: string): string =>
@@ -92,10 +97,13 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 
 const getContentType = (path: string): string => {
   const extension = /\.(\w+)$/.exec(toRelativePath(path))?.[1] ?? 'html'
-  return (
-    (Object.hasOwn(CONTENT_TYPES, extension) ? CONTENT_TYPES[extension] : undefined) ??
-    'application/octet-stream'
-  )
+  return getOwn(CONTENT_TYPES, extension) ?? 'application/octet-stream'
+}
+
+const NGINX_ERROR_TITLES = {
+  missing: '404 Not Found',
+  moved: '301 Moved Permanently',
+  forbidden: '403 Forbidden',
 }
 
 const nginx: RequestHandler = (server, { path, port, host, client, tls }) => {
@@ -115,8 +123,8 @@ const nginx: RequestHandler = (server, { path, port, host, client, tls }) => {
   if (route.kind === 'text') return withServerHeader(page(route.text, getContentType(path), route.status))
   if (route.kind === 'proxy') return { status: 502, headers: {}, body: '', proxiedRequest: route }
   const lookup = lookUpFile(server, route.directory, route.path, nginxRequest.path)
-  if (lookup.startsWith('=')) return withServerHeader(page(lookup.slice(1), getContentType(path)))
-  const title = { missing: '404 Not Found', moved: '301 Moved Permanently' }[lookup] ?? '403 Forbidden'
+  if (typeof lookup !== 'string') return withServerHeader(page(lookup.text, getContentType(path)))
+  const title = NGINX_ERROR_TITLES[lookup]
   const head = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n`
   const body = `${head}<hr><center>${signature}</center>\r\n</body>\r\n</html>\r\n`
   return withRedirectLocation(
@@ -134,7 +142,7 @@ const withRedirectLocation = (response: WebResponse, host: string, path: string)
 
 const httpd: RequestHandler = (server, { path, host }) => {
   const lookup = lookUpFile(server, '/usr/local/apache2/htdocs', path)
-  if (lookup.startsWith('=')) return page(lookup.slice(1), getContentType(path))
+  if (typeof lookup !== 'string') return page(lookup.text, getContentType(path))
   const [status, title, message] =
     lookup === 'missing'
       ? [404, 'Not Found', 'The requested URL was not found on this server.']
@@ -268,7 +276,7 @@ function serveProgramContent(
     return page(body ?? content.text, 'text/plain', Number(status ?? 200))
   }
   const lookup = lookUpFile(server, content.directory, path, '/')
-  if (lookup.startsWith('=')) return page(lookup.slice(1), getContentType(path))
+  if (typeof lookup !== 'string') return page(lookup.text, getContentType(path))
   if (lookup === 'forbidden' && content.hasDirectoryListing === true)
     return renderDirectoryListing(server, content.directory, path)
   return html(

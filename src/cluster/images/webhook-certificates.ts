@@ -11,7 +11,7 @@ const PLACEHOLDER_CERTIFICATE = 'c2ltdWxhdGVkIGNlcnRpZmljYXRl'
 export const webhookCertificates: LongProgram = function* ({ args, streams }): Task<number> {
   if (args[0] !== 'create') return 0
   const flag = (name: string): string =>
-    args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3) ?? ''
+    args.find((arg) => arg.startsWith(`--${name}=`))?.slice(`--${name}=`.length) ?? ''
   const metadata = { name: flag('secret-name'), namespace: flag('namespace') }
   const data = { ca: PLACEHOLDER_CERTIFICATE, cert: PLACEHOLDER_CERTIFICATE, key: PLACEHOLDER_CERTIFICATE }
   const error = yield* createObject({ apiVersion: 'v1', kind: 'Secret', metadata, data })

@@ -40,7 +40,7 @@ export function executeRedisCommand({ args, data, settings }: RedisRequest): Red
       data[key] = value
       return { status: 'OK' }
     case 'GET':
-      return existing === undefined || text !== undefined ? { text: text ?? null } : WRONG_TYPE
+      return typeof existing === 'object' ? WRONG_TYPE : { text: text ?? null }
     case 'INCR':
     case 'DECR': {
       const previous = Number(text ?? '0')

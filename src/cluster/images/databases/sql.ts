@@ -52,8 +52,8 @@ const resolveTableName = (
   rawName: string,
   { database }: SqlSession,
 ): readonly [databaseName: string, table: string] => {
-  const [databaseName = '', table] = rawName.split('.')
-  return table === undefined ? [database, databaseName] : [databaseName, table]
+  const [firstPart = '', secondPart] = rawName.split('.')
+  return secondPart === undefined ? [database, firstPart] : [firstPart, secondPart]
 }
 
 const listResult = (title: string, names: readonly string[]): SqlResult => ({
@@ -189,6 +189,7 @@ const STATEMENTS: readonly (readonly [pattern: string, statement: Statement])[] 
 export function executeSql(session: SqlSession, sql: string): SqlResult {
   if (sql.length > MAX_STATEMENT_LENGTH)
     return { error: 'the statement is too long for this simulated server' }
+  // Collapse whitespace outside string literals, because the patterns expect single spaces.
   const text = sql
     .trim()
     .replace(/;$/, '')

@@ -60,10 +60,12 @@ const METHOD_SCORE = 1e3
 const scoreHost = (host: string): number =>
   host === '' || host.startsWith('*.') ? host.length : EXACT_HOST_SCORE
 
-const scoreMatch = ({ path, method, headers = [] }: HttpRouteMatch): number =>
-  (path?.type === 'Exact' ? EXACT_PATH_SCORE : (path?.value ?? '/').length * PREFIX_CHARACTER_SCORE) +
-  (method === undefined ? 0 : METHOD_SCORE) +
-  headers.length
+function scoreMatch({ path, method, headers = [] }: HttpRouteMatch): number {
+  const prefixScore = (path?.value ?? '/').length * PREFIX_CHARACTER_SCORE
+  const pathScore = path?.type === 'Exact' ? EXACT_PATH_SCORE : prefixScore
+  const methodScore = method === undefined ? 0 : METHOD_SCORE
+  return pathScore + methodScore + headers.length
+}
 
 export function buildGatewayRules(
   gateways: readonly Gateway[],
