@@ -21,6 +21,8 @@ export function findNetworkProcess(address: string, context: Context): ProcessId
 export const USER_COMPUTER = processId('kubectl')
 export const USER_ADDRESS = '192.168.1.20'
 
+/** 127.0.0.0/8, 192.168.0.0/16 and 172.16.0.0/12. */
+const LOCAL_ADDRESS_RANGES = /^(?:127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./
 const LOCAL_HOSTNAMES: ReadonlySet<string> = new Set(['localhost', '[::1]', 'host.docker.internal'])
 
 /**
@@ -30,9 +32,7 @@ const LOCAL_HOSTNAMES: ReadonlySet<string> = new Set(['localhost', '[::1]', 'hos
  */
 export const isUserComputerHost = (host: string): boolean =>
   LOCAL_HOSTNAMES.has(host) ||
-  (/^(?:127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./.test(host) &&
-    isIpv4Address(host) &&
-    findMachineNameByAddress(host) === null)
+  (LOCAL_ADDRESS_RANGES.test(host) && isIpv4Address(host) && findMachineNameByAddress(host) === null)
 
 /**
  * The cloud provider assigns load balancer addresses from the documentation range `203.0.113.1` to

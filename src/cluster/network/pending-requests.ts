@@ -243,13 +243,13 @@ function formatSummary(
   const from = pod === '' ? '' : ` from ${pod}`
   if (certificateError !== undefined)
     return `${method} https://${host}:${port}${path} → certificate refused: ${certificateError}`
-  const outcome =
-    response.kind === 'answered' ? `${response.status === 0 ? 'connected' : response.status}${from}` : ''
+  let outcome = FAILURE_LABELS[response.kind]
+  if (response.kind === 'answered') outcome = response.status === 0 ? 'connected' : String(response.status)
   const requestLine =
     protocol === 'http'
       ? `${method} http://${host}${port === 80 ? '' : `:${port}`}${path}`
       : `${protocol} ${host}:${port}`
-  return `${requestLine} → ${outcome === '' ? `${FAILURE_LABELS[response.kind]}${from}` : outcome}`
+  return `${requestLine} → ${outcome}${from}`
 }
 
 const FAILURE_LABELS: Readonly<Record<NetworkResponse['kind'], string>> = {

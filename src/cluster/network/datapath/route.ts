@@ -200,7 +200,8 @@ function matchesRule(
   if (rule.port !== destinationPort || rule.protocol.toLowerCase() !== protocol) return false
   if (rule.kind !== 'NodePort') return rule.address === destination
   // IPVS has no virtual server for the loopback address.
-  if (isLoopback(destination)) return writer !== 'kube-proxy' || rule.scheduler === 'random'
+  const isIpvsRule = writer === 'kube-proxy' && rule.scheduler === 'rr'
+  if (isLoopback(destination)) return !isIpvsRule
   return destination !== machine.localDns && isLocalAddress(machine, destination)
 }
 
@@ -210,11 +211,12 @@ function translateDestination(state: RoutingState): boolean {
   for (const rules of ruleSets)
     for (const rule of rules.servers)
       if (matchesRule(rule, rules, packet, tables.machine)) return loadBalance(state, rules, rule)
+  // IPVS mode assigns Service addresses to `kube-ipvs0`, so the machine itself refuses their other ports.
   const isOnIpvsDevice =
     tables.machine.proxyMode === 'ipvs' &&
     !isLocalAddress(tables.machine, packet.destination) &&
     ruleSets.some(({ servers }) => servers.some(({ address }) => address === packet.destination))
-  return !isOnIpvsDevice || drop(state, 'no-service-port', 'refused')
+  return isOnIpvsDevice ? drop(state, 'no-service-port', 'refused') : true
 }
 
 function loadBalance(state: RoutingState, rules: RuleSet, rule: VirtualServer): boolean {
@@ -360,5 +362,5 @@ function transmit(state: RoutingState, { route: { device, via }, peer }: EgressR
   } as const
   addHop(state, { kind: 'encapsulate', peer, packet: { ...packet, outer } })
   addHop(state, { kind: 'transmit', nextHop: peer.address, packet: state.packet })
-  return !tables.isVxlanBlocked || drop(state, 'vxlan-blocked')
+  return tables.isVxlanBlocked ? drop(state, 'vxlan-blocked') : true
 }
