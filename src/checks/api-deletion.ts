@@ -47,11 +47,13 @@ class DeletionChecker {
   }
 
   onEvent(event: TraceEvent): ViolationMessages {
-    if (!isMessage(event)) this.runningContainers.onEvent(event)
-    else this.recordRequest(event.message as RequestMessage, event.at)
-    if (isMessage(event) && event.from.endsWith('/kubelet'))
-      return this.checkKubeletDeletion(event.from, event.message as RequestMessage)
-    return NO_VIOLATIONS
+    if (!isMessage(event)) {
+      this.runningContainers.onEvent(event)
+      return NO_VIOLATIONS
+    }
+    const message = event.message as RequestMessage
+    this.recordRequest(message, event.at)
+    return event.from.endsWith('/kubelet') ? this.checkKubeletDeletion(event.from, message) : NO_VIOLATIONS
   }
 
   private recordRequest({ request }: RequestMessage, at: number): void {

@@ -55,8 +55,8 @@ class LostUpdateChecker {
       if (event.type === 'process' && event.step === 'down') this.dropPendingRequests(event.target)
       return NO_VIOLATIONS
     }
-    if (event.type === 'request') this.recordRequest(event, event.message as RequestMessage)
-    else return this.checkResponse(event, event.message as ResponseMessage)
+    if (event.type !== 'request') return this.checkResponse(event, event.message as ResponseMessage)
+    this.recordRequest(event, event.message as RequestMessage)
     return NO_VIOLATIONS
   }
 

@@ -68,13 +68,13 @@ class ApiWatchChecker extends WatchChecker<ApiWatch> {
     const version = Number(metadata?.resourceVersion)
     if (!Number.isInteger(version)) return NO_VIOLATIONS
     const { lastVersion, lastUid, path, prefix, initialRevision, client } = watch
-    if (lastVersion < 0 && version <= initialRevision && event.type !== 'BOOKMARK') return NO_VIOLATIONS
+    const isInitialState = lastVersion < 0 && version <= initialRevision && event.type !== 'BOOKMARK'
+    if (isInitialState) return NO_VIOLATIONS
     watch.lastVersion = Math.max(version, lastVersion)
     watch.lastUid = metadata?.uid ?? ''
     const isBookmark = event.type === 'BOOKMARK'
-    const isInOrder =
-      version > lastVersion ||
-      (version === lastVersion && (isBookmark || (lastUid !== null && watch.lastUid !== lastUid)))
+    const isAnotherObject = lastUid !== null && watch.lastUid !== lastUid
+    const isInOrder = version > lastVersion || (version === lastVersion && (isBookmark || isAnotherObject))
     if (!isInOrder)
       return [`${client} is notified of version ${version} on ${path} after version ${lastVersion}`]
     if (version > this.recorded.revision)
@@ -128,6 +128,7 @@ const BUILT_IN_GROUPS = new Set(
 /** Returns the etcd key prefix for a cluster-wide collection path, or null for any other path. */
 function toEtcdPrefix(path: string): string | null {
   const parts = path.split('/').filter((part) => part !== '')
+  // Skip the `/api/<version>` or `/apis/<group>/<version>` prefix.
   const rest = parts.slice(parts[0] === 'api' ? 2 : 3)
   const [resource] = rest
   if (resource === undefined || rest.length > 1) return null

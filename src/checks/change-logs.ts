@@ -67,6 +67,7 @@ function push(log: Log, change: LoggedChange): void {
 function findFirstAfter(changes: readonly LoggedChange[], revision: number): number {
   let low = 0
   let high = changes.length
+  // Narrow the range in doubling steps from the end, then bisect it.
   for (let step = 1; step < changes.length; step *= 2) {
     const index = changes.length - step
     if ((changes[index]?.revision ?? 0) > revision) high = index

@@ -80,7 +80,8 @@ class DesiredStateChecker {
         continue
       if (isNewJobOrDaemonSetPod(pod, now)) continue
       const node = spec.nodeName ?? ''
-      if (hasReasonToBeUnready(pod) || (node !== '' && !liveNodes.has(node)))
+      const isKubeletDown = node !== '' && !liveNodes.has(node)
+      if (hasReasonToBeUnready(pod) || isKubeletDown)
         exemptOwnerUids.add(
           metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid ?? '',
         )
@@ -199,21 +200,16 @@ function hasReasonToBeUnready(pod: Pod): boolean {
   const containerStatuses = containerStatusesOf(pod)
   if (containerStatuses.some(({ state }) => VALID_WAITING_REASONS.has(state?.waiting?.reason ?? '')))
     return true
-  // A container has restarted or terminated.
-  if (
-    containerStatuses.some(
-      ({ restartCount, state }) => (restartCount ?? 0) > 0 || state?.terminated !== undefined,
-    )
+  const hasRestartedOrTerminated = containerStatuses.some(
+    ({ restartCount, state }) => (restartCount ?? 0) > 0 || state?.terminated !== undefined,
   )
-    return true
+  if (hasRestartedOrTerminated) return true
   if (spec.readinessGates !== undefined && spec.readinessGates.length > 0) return true
   const hasProbe = spec.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe)
+  const mayFailProbe = hasProbe && containerStatuses.some(({ state }) => state?.running !== undefined)
   // An init container may run for a long time.
   const isInitializing = status?.initContainerStatuses?.some(({ state }) => state?.running !== undefined)
-  return (
-    (hasProbe && containerStatuses.some(({ state }) => state?.running !== undefined)) ||
-    isInitializing === true
-  )
+  return mayFailProbe || isInitializing === true
 }
 
 export const desiredState: Check = {

@@ -46,6 +46,7 @@ class LinearizabilityChecker {
   private readonly calls = new Map<string, PendingCall>()
   private readonly registers = new Map<string, Register>()
   private readonly skippedKeys = new Set<string>()
+  /** The keys that have had a register. Only a key's first register starts from a restored backup. */
   private readonly initializedKeys = new Set<string>()
   private readonly writeSeqByRevision = new Map<number, number>()
   private maxAcknowledgedRevision = 0
@@ -193,13 +194,12 @@ class LinearizabilityChecker {
     const { key } = write
     if (write.op === 'delete' && write.end !== undefined) return undefined
     if (write.op === 'put' && (write.lease ?? 0) !== 0) return this.skipKey(key)
-    if (
-      condition !== undefined &&
-      (condition.key !== key || condition.target !== 'mod' || condition.result !== '=')
-    )
-      return undefined
-    const [failureOp] = failure
-    if (condition !== undefined && (failureOp?.op !== 'range' || failureOp.key !== key)) return undefined
+    if (condition !== undefined) {
+      const [failureOp] = failure
+      const comparesRevision = condition.key === key && condition.target === 'mod' && condition.result === '='
+      const readsKeyOnFailure = failureOp?.op === 'range' && failureOp.key === key
+      if (!comparesRevision || !readsKeyOnFailure) return undefined
+    }
     const content = write.op === 'put' ? write.value : null
     return { key, operation: { kind: 'write', expected: condition?.value ?? null, content } }
   }

@@ -114,8 +114,9 @@ class EtcdWatchChecker extends WatchChecker<EtcdWatch> {
     for (const { key, revision, object } of expectedChanges) {
       const matchesChange = ({ kv }: EtcdEvent): boolean => kv.key === key && kv.modRevision === revision
       const next = events[eventIndex]
-      if (next !== undefined && matchesChange(next)) eventIndex++
-      const sentEvent = next !== undefined && matchesChange(next) ? next : events.find(matchesChange)
+      const isInOrder = next !== undefined && matchesChange(next)
+      if (isInOrder) eventIndex++
+      const sentEvent = isInOrder ? next : events.find(matchesChange)
       if (sentEvent === undefined)
         return [`${member} leaves out revision ${revision} of ${key} from a watch on ${prefix}`]
       if ((sentEvent.type === 'put') !== (object !== null))

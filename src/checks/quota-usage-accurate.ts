@@ -8,6 +8,8 @@ import type { Check, ViolationMessages } from './check.ts'
 import { isPodTerminal, podRequests } from './pod-requests.ts'
 import type { RecordedStore } from './recorded-store.ts'
 
+const MILLIS_PER_UNIT = 1000
+
 type ResourceList = Readonly<Record<string, string>>
 
 function checkQuotaUsage(recorded: RecordedStore): ViolationMessages {
@@ -34,9 +36,9 @@ function computeUsage(recorded: RecordedStore, namespace: string, name: string):
   const namespaceObjects = [...recorded.getByResource(resource ?? 'pods').values()].filter(
     ({ object }) => object.metadata.namespace === namespace,
   )
-  if (resource !== undefined) return namespaceObjects.length * 1000
+  if (resource !== undefined) return namespaceObjects.length * MILLIS_PER_UNIT
   const pods = namespaceObjects.map(({ object }) => object as Pod).filter((pod) => !isPodTerminal(pod))
-  if (name === 'pods') return pods.length * 1000
+  if (name === 'pods') return pods.length * MILLIS_PER_UNIT
   return name === 'requests.cpu' ? pods.reduce((sum, pod) => sum + podRequests(pod).cpu, 0) : undefined
 }
 

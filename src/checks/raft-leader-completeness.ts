@@ -78,13 +78,9 @@ class LeaderCompletenessChecker {
       ]
     }
     const entry = this.committed.get(commit)
-    if (
-      commit <= leader.commitBeforeElection ||
-      entry === undefined ||
-      entry.commitTerm !== term ||
-      entry.term === term
-    )
-      return NO_VIOLATIONS
+    if (commit <= leader.commitBeforeElection || entry === undefined) return NO_VIOLATIONS
+    const committedEntryOfOtherTerm = entry.commitTerm === term && entry.term !== term
+    if (!committedEntryOfOtherTerm) return NO_VIOLATIONS
     return [
       `${process}, leader of term ${term}, commits entry ${commit} of term ${entry.term} by counting, without one of its own`,
     ]

@@ -63,16 +63,11 @@ class LogMatchingChecker {
       return NO_VIOLATIONS
     }
     const name = `entry ${index} of term ${term}`
-    if (
-      existing.proposal !== proposal ||
-      (existing.data !== undefined && data !== undefined && existing.data !== data)
-    )
+    const hasDifferentData = existing.data !== undefined && data !== undefined && existing.data !== data
+    if (existing.proposal !== proposal || hasDifferentData)
       return [`${member} has another ${name} than an earlier member`]
-    if (
-      existing.previousTerm !== UNKNOWN_TERM &&
-      previousTerm !== UNKNOWN_TERM &&
-      existing.previousTerm !== previousTerm
-    )
+    const arePreviousTermsKnown = existing.previousTerm !== UNKNOWN_TERM && previousTerm !== UNKNOWN_TERM
+    if (arePreviousTermsKnown && existing.previousTerm !== previousTerm)
       return [
         `before ${name}, ${member} has term ${previousTerm} where a member had term ${existing.previousTerm}`,
       ]

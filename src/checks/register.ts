@@ -66,7 +66,7 @@ export class Register {
   /** A logical clock that advances with each invocation and completion. */
   private step = 0
   /** The number of writes applied speculatively for the current response. */
-  private guesses = 0
+  private speculativeWriteCount = 0
   /** True once the key is no longer checked, because the search became too large or found a violation. */
   abandoned = false
 
@@ -103,7 +103,7 @@ export class Register {
     const pending = this.pending.get(id)
     if (this.abandoned || pending === undefined) return true
     this.step++
-    this.guesses = 0
+    this.speculativeWriteCount = 0
     const next: Configuration[] = []
     for (const configuration of this.configurations)
       this.collectSuccessors(id, pending, outcome, configuration, next)
@@ -175,7 +175,7 @@ export class Register {
         continue
       const before = satisfyPrecondition(otherOperation.expected, from)
       if (before === undefined) continue
-      if (++this.guesses > MAX_SPECULATIVE_WRITES) return this.abandon()
+      if (++this.speculativeWriteCount > MAX_SPECULATIVE_WRITES) return this.abandon()
       const appliedWrites = new Set(from.appliedWrites).add(otherId)
       const { content } = otherOperation
       const value = content === null ? null : { revision: null, content }
@@ -237,7 +237,7 @@ function applyOperation(
 ): Configuration | undefined {
   if (outcome.kind === 'seen') {
     const matched = matchObservedValue(outcome.value, from)
-    return matched === undefined || !leavesValueUnchanged(operation, outcome.value) ? undefined : matched
+    return leavesValueUnchanged(operation, outcome.value) ? matched : undefined
   }
   if (operation.kind === 'read') return undefined
   const before = satisfyPrecondition(operation.expected, from)

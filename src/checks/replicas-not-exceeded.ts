@@ -21,6 +21,13 @@ interface DesiredCount {
   readonly replicas: number
 }
 
+/** Returns every desired count that was in effect during the last minute, even if it was set earlier. */
+const getRecentCounts = (history: readonly DesiredCount[], now: number): readonly DesiredCount[] =>
+  history.filter((_, index) => {
+    const replacedAt = history[index + 1]?.at ?? now
+    return replacedAt > now - STALENESS_WINDOW_MICROS
+  })
+
 class SurplusPodChecker {
   readonly eventTypes = ['fault', 'process', 'response']
   /** Active faults of the control plane. */
@@ -65,8 +72,7 @@ class SurplusPodChecker {
     const replicas = replicaSet.spec.replicas ?? 1
     const history = this.desiredCounts.get(replicaSet.metadata.uid) ?? []
     if (history[history.length - 1]?.replicas === replicas) return
-    // Keeps every desired count that was in force during the last minute, even if it was set earlier.
-    const recent = history.filter((_, index) => (history[index + 1]?.at ?? at) > at - STALENESS_WINDOW_MICROS)
+    const recent = getRecentCounts(history, at)
     this.desiredCounts.set(replicaSet.metadata.uid, [...recent, { at, replicas }])
   }
 
@@ -90,7 +96,7 @@ class SurplusPodChecker {
   private checkCreatedPod(at: number, key: string, owner: string, podCount: number): ViolationMessages {
     if (this.faults.size > 0 || at - this.lastDisruptionAt < STALENESS_WINDOW_MICROS) return NO_VIOLATIONS
     const history = this.desiredCounts.get(owner) ?? []
-    const recent = history.filter((_, index) => (history[index + 1]?.at ?? at) > at - STALENESS_WINDOW_MICROS)
+    const recent = getRecentCounts(history, at)
     const maxDesired = Math.max(...recent.map(({ replicas }) => replicas))
     if (recent.length === 0 || podCount <= maxDesired) return NO_VIOLATIONS
     return [`${key} is created although its ReplicaSet has ${podCount - 1} Pods and wants ${maxDesired}`]

@@ -151,6 +151,7 @@ class RolloutLimitsChecker {
     const { uid, name, namespace } = updated.metadata
     const previous = siblings.get(uid)
     const delta = replicasOf(updated) - (previous === undefined ? 0 : replicasOf(previous))
+    // Assume the recent samples that favor the controller: the lowest size and the highest availability.
     let totalReplicas = replicasOf(updated)
     let availableBefore = 0
     for (const replicaSet of siblings.values()) {
@@ -161,7 +162,8 @@ class RolloutLimitsChecker {
     // The controller first removes the Pods that it believes to be unavailable.
     const minObservedAvailable = Math.min(...this.getRecentSamples(uid, at).map(({ available }) => available))
     const unavailable = previous === undefined ? 0 : Math.max(0, replicasOf(previous) - minObservedAvailable)
-    const availableAfter = availableBefore - Math.max(0, -delta - unavailable)
+    const removedAvailable = Math.max(0, -delta - unavailable)
+    const availableAfter = availableBefore - removedAvailable
     const maxReplicas = Math.max(...limits.map((limit) => limit.maxReplicas))
     const minAvailable = Math.min(...limits.map((limit) => limit.minAvailable))
     const description = `scaling ReplicaSet ${namespace}/${name} to ${replicasOf(updated)}`
@@ -171,12 +173,8 @@ class RolloutLimitsChecker {
     // regardless of availability.
     const isProportionalScaling =
       previous !== undefined && desiredReplicasAnnotationOf(previous) !== desiredReplicasAnnotationOf(updated)
-    if (
-      delta < 0 &&
-      availableAfter < minAvailable &&
-      availableAfter < availableBefore &&
-      !isProportionalScaling
-    )
+    const dropsBelowMinimum = availableAfter < minAvailable && availableAfter < availableBefore
+    if (delta < 0 && dropsBelowMinimum && !isProportionalScaling)
       return [`${description} leaves ${availableAfter} available, where ${minAvailable} have to be`]
     return NO_VIOLATIONS
   }

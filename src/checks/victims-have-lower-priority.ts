@@ -20,11 +20,10 @@ function start(): CheckRun {
       }
       if (resource !== 'events' || object === null) return NO_VIOLATIONS
       const { reason, message = '', involvedObject } = object as Event
-      const [, preemptorUid = ''] = (reason === 'Preempted' && /^Preempted by pod (\S+)/.exec(message)) || []
-      const [victimPriority, preemptorPriority] = [
-        priorities.get(involvedObject.uid ?? ''),
-        priorities.get(preemptorUid),
-      ]
+      const match = reason === 'Preempted' ? /^Preempted by pod (\S+)/.exec(message) : null
+      const preemptorUid = match?.[1] ?? ''
+      const victimPriority = priorities.get(involvedObject.uid ?? '')
+      const preemptorPriority = priorities.get(preemptorUid)
       if (
         victimPriority === undefined ||
         preemptorPriority === undefined ||
