@@ -137,10 +137,25 @@ const END_SIGNATURE = 0x06054b50
 const ZIP64_LOCATOR_SIGNATURE = 0x07064b50
 const ENTRY_SIGNATURE = 0x02014b50
 const END_BYTES = 22
+const ZIP64_LOCATOR_BYTES = 20
 const MAX_COMMENT_BYTES = 0xffff
 const ZIP64_EXTRA_ID = 1
 const ZIP64_PLACEHOLDER = 0xffffffff
 const UTF8_FLAG = 0x800
+
+/** The byte offsets of the fields in a central directory entry. */
+const ENTRY_OFFSETS = {
+  flags: 8,
+  method: 10,
+  compressedSize: 20,
+  size: 24,
+  nameLength: 28,
+  extraLength: 30,
+  commentLength: 32,
+  localHeader: 42,
+  name: 46,
+} as const
+const ZIP64_FIELDS = [ENTRY_OFFSETS.size, ENTRY_OFFSETS.compressedSize, ENTRY_OFFSETS.localHeader]
 
 interface ZipEntry {
   readonly name: string
@@ -160,33 +175,39 @@ function* readZipEntries(archive: Uint8Array): Generator<ZipEntry> {
   let end = archive.length - END_BYTES
   while (readUint(end, 4) !== END_SIGNATURE)
     if (--end < archive.length - END_BYTES - MAX_COMMENT_BYTES) throw new Error('invalid zip data')
-  const end64 = end >= 20 && readUint(end - 20, 4) === ZIP64_LOCATOR_SIGNATURE ? readUint(end - 12, 8) : null
+  const locator = end - ZIP64_LOCATOR_BYTES
+  const isZip64 = locator >= 0 && readUint(locator, 4) === ZIP64_LOCATOR_SIGNATURE
+  const end64 = isZip64 ? readUint(locator + 8, 8) : null
   const count = end64 === null ? readUint(end + 10, 2) : readUint(end64 + 32, 8)
   let headerOffset = end64 === null ? readUint(end + 16, 4) : readUint(end64 + 48, 8)
 
   for (let i = 0; i < count; i++) {
     if (readUint(headerOffset, 4) !== ENTRY_SIGNATURE) throw new Error('invalid zip data')
-    const name = slice(headerOffset + 46, readUint(headerOffset + 28, 2))
-    let extra = headerOffset + 46 + name.length
-    const extraEnd = extra + readUint(headerOffset + 30, 2)
+    const name = slice(
+      headerOffset + ENTRY_OFFSETS.name,
+      readUint(headerOffset + ENTRY_OFFSETS.nameLength, 2),
+    )
+    let extra = headerOffset + ENTRY_OFFSETS.name + name.length
+    const extraEnd = extra + readUint(headerOffset + ENTRY_OFFSETS.extraLength, 2)
     while (extra < extraEnd && readUint(extra, 2) !== ZIP64_EXTRA_ID) extra += 4 + readUint(extra + 2, 2)
     // The ZIP64 extra field contains only the values that have a placeholder, in this order.
     let zip64Index = 0
-    const [declaredSize = 0, compressedSize = 0, localHeaderOffset = 0] = [24, 20, 42].map((offset) => {
+    const [declaredSize = 0, compressedSize = 0, localHeaderOffset = 0] = ZIP64_FIELDS.map((offset) => {
       const value = readUint(headerOffset + offset, 4)
       return value === ZIP64_PLACEHOLDER && extra < extraEnd
         ? readUint(extra + 4 + 8 * zip64Index++, 8)
         : value
     })
     yield {
-      name: strFromU8(name, (readUint(headerOffset + 8, 2) & UTF8_FLAG) === 0),
-      method: readUint(headerOffset + 10, 2),
+      name: strFromU8(name, (readUint(headerOffset + ENTRY_OFFSETS.flags, 2) & UTF8_FLAG) === 0),
+      method: readUint(headerOffset + ENTRY_OFFSETS.method, 2),
       declaredSize,
+      // The data follows the local header: 30 fixed bytes, the name and the extra field.
       data: slice(
         localHeaderOffset + 30 + readUint(localHeaderOffset + 26, 2) + readUint(localHeaderOffset + 28, 2),
         compressedSize,
       ),
     }
-    headerOffset = extraEnd + readUint(headerOffset + 32, 2)
+    headerOffset = extraEnd + readUint(headerOffset + ENTRY_OFFSETS.commentLength, 2)
   }
 }

@@ -4,6 +4,10 @@ import { memoize } from '../../simulator/collections/memoize.ts'
 
 const MICROS_PER_SECOND = 1_000_000
 const SECONDS_PER_DAY = 86_400
+/** An era is the 400-year cycle of the Gregorian calendar. */
+const DAYS_PER_ERA = 146_097
+/** The days from 0000-03-01, when era 0 starts, to 1970-01-01. */
+const DAYS_BEFORE_1970 = 719_468
 
 /** Seconds from 1970 to the virtual epoch. */
 export const VIRTUAL_EPOCH_SECONDS = daysFromCivil(2026, 1, 1) * SECONDS_PER_DAY
@@ -47,8 +51,8 @@ function parseCanonical(text: string): number | undefined {
   // Days up to 28 are valid in every month, and later days take the slow path. NaN fails every comparison.
   if (!(year >= 0 && month >= 1 && month <= 12 && day >= 1 && day <= 28)) return undefined
   if (!(hour <= 23 && minute <= 59 && second <= 59)) return undefined
-  const days = daysFromCivil(year, month, day) * SECONDS_PER_DAY
-  return (days + hour * 3600 + minute * 60 + second - VIRTUAL_EPOCH_SECONDS) * MICROS_PER_SECOND
+  const midnight = daysFromCivil(year, month, day) * SECONDS_PER_DAY
+  return (midnight + hour * 3600 + minute * 60 + second - VIRTUAL_EPOCH_SECONDS) * MICROS_PER_SECOND
 }
 
 /**
@@ -148,7 +152,7 @@ export function daysFromCivil(year: number, month: number, day: number): number 
   const yearOfEra = y - era * 400
   const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + day - 1
   const dayOfEra = yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear
-  return era * 146_097 + dayOfEra - 719_468
+  return era * DAYS_PER_ERA + dayOfEra - DAYS_BEFORE_1970
 }
 
 /** The inverse of `daysFromCivil`. */
@@ -157,9 +161,9 @@ export function civilFromDays(days: number): {
   readonly month: number
   readonly day: number
 } {
-  const shifted = days + 719_468
-  const era = Math.floor(shifted / 146_097)
-  const dayOfEra = shifted - era * 146_097
+  const shifted = days + DAYS_BEFORE_1970
+  const era = Math.floor(shifted / DAYS_PER_ERA)
+  const dayOfEra = shifted - era * DAYS_PER_ERA
   const leapDays =
     Math.floor(dayOfEra / 1460) - Math.floor(dayOfEra / 36_524) + Math.floor(dayOfEra / 146_096)
   const yearOfEra = Math.floor((dayOfEra - leapDays) / 365)

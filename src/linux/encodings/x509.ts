@@ -45,15 +45,27 @@ export const getAttributeValues = (name: DistinguishedName, attribute: string): 
 const ATTRIBUTE_IDS: Readonly<Record<string, number>> = { CN: 3, C: 6, L: 7, ST: 8, O: 10, OU: 11 }
 
 /** DER tags. `VERSION` is the context-specific tag [0], which also wraps the attributes of a request. */
-const [INTEGER, BIT_STRING, NULL, OBJECT_ID, UTF8_STRING, GENERALIZED_TIME, SEQUENCE, SET, VERSION] = [
-  0x02, 0x03, 0x05, 0x06, 0x0c, 0x18, 0x30, 0x31, 0xa0,
-]
-const [BOOLEAN, OCTET_STRING, EXTENSIONS, DNS_NAME, IP_ADDRESS] = [0x01, 0x04, 0xa3, 0x82, 0x87]
+const BOOLEAN = 0x01
+const INTEGER = 0x02
+const BIT_STRING = 0x03
+const OCTET_STRING = 0x04
+const NULL = 0x05
+const OBJECT_ID = 0x06
+const UTF8_STRING = 0x0c
+const GENERALIZED_TIME = 0x18
+const SEQUENCE = 0x30
+const SET = 0x31
+const DNS_NAME = 0x82
+const IP_ADDRESS = 0x87
+const VERSION = 0xa0
+const EXTENSIONS = 0xa3
 /** The last part of each extension's OID, after 2.5.29. */
 const [SUBJECT_ALT_NAME, BASIC_CONSTRAINTS] = [17, 19]
 const EXTENSION_REQUEST = [0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x09, 0x0e]
 const X500_ATTRIBUTE_OID = [0x55, 0x04]
 const PKCS1_OID = [0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x01]
+/** 65537, in big-endian bytes. */
+const RSA_EXPONENT = [1, 0, 1]
 const RSA_ENCRYPTION = 1
 const SHA256_WITH_RSA = 11
 
@@ -110,6 +122,7 @@ export function replaceSignature(
   const [certificate] = parseDer(fromPem('CERTIFICATE', pem) ?? [])
   const [info, , signature] = parseDer(certificate?.content ?? [])
   if (info === undefined || signature === undefined) return undefined
+  // The first byte of a BIT STRING is the number of unused bits.
   const newSignature = sign(info.raw, signature.content.slice(1))
   return newSignature === null ? undefined : toPem('CERTIFICATE', encodeSigned(info.raw, newSignature))
 }
@@ -124,7 +137,7 @@ export const deriveSignature = (privateKey: string): string =>
 /** Derives a fake public key from the first bytes of the private key. */
 export function derivePublicKey(privateKey: string): Bytes {
   const bytes = decodePrivateKey(privateKey)
-  const rsaPublicKey = der(SEQUENCE, encodeInteger(bytes.slice(0, 256)), encodeInteger([1, 0, 1]))
+  const rsaPublicKey = der(SEQUENCE, encodeInteger(bytes.slice(0, 256)), encodeInteger(RSA_EXPONENT))
   return der(SEQUENCE, encodeAlgorithm(RSA_ENCRYPTION), der(BIT_STRING, [0], rsaPublicKey))
 }
 
@@ -135,7 +148,8 @@ export function parseCertificateRequest(pem: string): CertificateRequest | undef
   const [, subject, key, attributes] = parseDer(info?.content ?? [])
   if (subject?.tag !== SEQUENCE || key?.tag !== SEQUENCE) return undefined
   const [extensionRequest] = parseDer(attributes?.content ?? [])
-  const list = parseDer(parseDer(extensionRequest?.content ?? [])[1]?.content ?? [])[0]
+  const [, attributeValues] = parseDer(extensionRequest?.content ?? [])
+  const [list] = parseDer(attributeValues?.content ?? [])
   return { subject: parseName(subject), publicKey: key.raw, ...parseExtensions(list) }
 }
 
@@ -239,7 +253,8 @@ export function der(tag: number, ...parts: readonly Bytes[]): Bytes {
   const content = parts.flat()
   const { length } = content
   const digits = stripLeadingZeros([length >> 16, (length >> 8) & 255, length & 255])
-  return [tag, ...(length < 0x80 ? [length] : [0x80 | digits.length, ...digits]), ...content]
+  const lengthBytes = length < 0x80 ? [length] : [0x80 | digits.length, ...digits]
+  return [tag, ...lengthBytes, ...content]
 }
 
 /**

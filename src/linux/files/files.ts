@@ -289,9 +289,10 @@ export class Files {
     if (old === undefined) this.checkParent(path)
     else if (!this.hasPermission(old, WRITE)) throw new FileError(PERMISSION_DENIED)
     const entry = old === undefined ? this.withDefaultOwner(newEntry, mount) : withOwnerOf(old, newEntry)
-    const isFull =
-      getSizeOnDisk(entry) - getSizeOnDisk(old) > (getMountSpace(mount)?.free ?? Number.POSITIVE_INFINITY)
-    if (isFull || (tree.size >= MAX_ENTRIES && !tree.has(key)) || !fitsInTree(tree, key, entry))
+    const addedBytes = getSizeOnDisk(entry) - getSizeOnDisk(old)
+    const isFull = addedBytes > (getMountSpace(mount)?.free ?? Number.POSITIVE_INFINITY)
+    const hasTooManyEntries = tree.size >= MAX_ENTRIES && !tree.has(key)
+    if (isFull || hasTooManyEntries || !fitsInTree(tree, key, entry))
       throw new FileError('No space left on device')
     this.hasLargeChanges ||=
       getSizeOnDisk(entry) >= LARGE_FILE_BYTES || getSizeOnDisk(tree.get(key)) >= LARGE_FILE_BYTES

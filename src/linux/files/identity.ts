@@ -13,6 +13,11 @@ export const ROOT: Identity = Object.freeze({ uid: 0, gid: 0, groups: Object.fre
 
 export const READ = 4
 export const WRITE = 2
+export const EXECUTE = 1
+
+export const SETUID = 0o4000
+export const SETGID = 0o2000
+export const STICKY = 0o1000
 
 /** The owner and group of a file or directory. An absent ID means root. */
 export interface Owner {

@@ -12,6 +12,8 @@ export interface Route {
   readonly isOnlink?: true
 }
 
+const ZERO_CHAR_CODE = 48
+
 function ipv4ToNumber(address: string): number {
   let value = 0
   let octet = 0
@@ -19,7 +21,7 @@ function ipv4ToNumber(address: string): number {
     if (address[i] === '.') {
       value = value * 256 + octet
       octet = 0
-    } else octet = octet * 10 + address.charCodeAt(i) - 48
+    } else octet = octet * 10 + address.charCodeAt(i) - ZERO_CHAR_CODE
   }
   return value * 256 + octet
 }

@@ -68,6 +68,7 @@ export function* runCompound(shell: ShellContext, node: CompoundCommand): Task<v
 
 /** Runs `[[ ]]`. An invalid pattern gives exit code 2. */
 function* runTestCommand(shell: ShellContext, expression: TestExpression): Task<void> {
+  // In dash, `[[` isn't a keyword, so it is looked up as a command.
   if (shell.dialect === 'dash') return yield* shell.run(['[['])
   try {
     shell.status = (yield* evaluateTestExpression(expression, shell)) ? 0 : 1
@@ -144,7 +145,8 @@ export function* runLoop(
     if (takeSnapshot !== undefined && iterations === ITERATIONS_PER_TASK)
       throw new ContinueInNewTask(takeSnapshot())
     yield* shell.runAsCondition(() => shell.runList(clause.commands))
-    if ((shell.status === 0) !== (kind === 'while')) break
+    const isFinished = kind === 'while' ? shell.status !== 0 : shell.status === 0
+    if (isFinished) break
     if (!(yield* runIteration(shell, body))) return
     lastStatus = shell.status
   }

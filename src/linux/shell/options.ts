@@ -67,7 +67,8 @@ export function parseOptions(
           unknown ||= letter
           error ||= `invalid option -- '${letter}'`
         }
-        if (shortOptions.charAt(specIndex + 1) !== ':' || specIndex < 0) {
+        const takesValue = specIndex >= 0 && shortOptions.charAt(specIndex + 1) === ':'
+        if (!takesValue) {
           parsedOptions.push([letter, ''])
           continue
         }

@@ -42,9 +42,9 @@ export function expandGlob(
       .filter((name) => isLast || files.isDirectory(resolvePath(prefix + name)))
       .flatMap((name) => expand(prefix + name + separator, rest))
   }
-  return [...expand(pattern.startsWith('/') ? '/' : '', pattern.replace(/^\/+/, '').split(/\/+/))].sort(
-    compareBytewise,
-  )
+  const root = pattern.startsWith('/') ? '/' : ''
+  const segments = pattern.replace(/^\/+/, '').split(/\/+/)
+  return expand(root, segments).toSorted(compareBytewise)
 }
 
 /**

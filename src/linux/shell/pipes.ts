@@ -45,7 +45,8 @@ class Pipe extends TextInput implements Output {
   }
 
   private *stepWriter(): Task<void> {
-    const next = this.writer.next(this.pendingEffect === null ? undefined : yield this.pendingEffect)
+    const effectResult: unknown = this.pendingEffect === null ? undefined : yield this.pendingEffect
+    const next = this.writer.next(effectResult)
     this.pendingEffect = next.done === true ? null : next.value
     if (next.done !== true) return
     this.isWriterDone = true

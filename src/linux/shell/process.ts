@@ -7,16 +7,13 @@ import type { Programs } from './program.ts'
 import { InteractiveShell } from './prompt.ts'
 import { Shell } from './shell.ts'
 import { isShell, parseShellArgs, resolveDialect } from './shell-program.ts'
+import { exitCodeForSignal } from './signals.ts'
 import type { Streams } from './streams.ts'
 import { BrokenPipe, OpenInput, processOutput, TextInput } from './streams.ts'
 import type { ProcessEnd, ProcessStart, ShellSnapshot } from './system.ts'
 import { Interrupted, Killed } from './system.ts'
 import { ContinueInNewTask } from './task-handover.ts'
 import { Variables } from './variables.ts'
-
-/** A process that is killed by a signal exits with 128 plus the signal number. */
-const SIGINT_EXIT_CODE = 130
-const SIGPIPE_EXIT_CODE = 141
 
 /**
  * If a shell has to continue in a new task, the result's `next` holds the arguments for that task. Otherwise
@@ -26,8 +23,8 @@ export function* runProcess(start: ProcessStart, programs: Programs): Task<Proce
   try {
     return { exitCode: yield* runMain(start, programs), next: null }
   } catch (error) {
-    if (error instanceof BrokenPipe) return { exitCode: SIGPIPE_EXIT_CODE, next: null }
-    if (error instanceof Interrupted) return { exitCode: SIGINT_EXIT_CODE, next: null }
+    if (error instanceof BrokenPipe) return { exitCode: exitCodeForSignal('PIPE'), next: null }
+    if (error instanceof Interrupted) return { exitCode: exitCodeForSignal('INT'), next: null }
     if (error instanceof Killed) return { exitCode: error.signal.exitCode, next: null }
     if (!(error instanceof ContinueInNewTask)) throw error
     return { exitCode: 0, next: { ...start, shell: error.snapshot } }
@@ -57,7 +54,8 @@ function* runMain(start: ProcessStart, programs: Programs): Task<number> {
     canResumeInNewTask: true,
     isCommandString: script !== null,
   }
-  if (isShell(name) && script === null && operands.length === 0 && terminal && stdin instanceof OpenInput)
+  const isShellWithoutScript = isShell(name) && script === null && operands.length === 0
+  if (isShellWithoutScript && terminal && stdin instanceof OpenInput)
     return yield* new InteractiveShell({ ...setup, name, parameters: [] }, stdin).runRepl(start.shell)
   if (start.shell !== undefined) return yield* resumeShell(start.shell, setup)
   const path = script === null ? operands[0] : undefined

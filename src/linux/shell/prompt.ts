@@ -6,6 +6,7 @@ import { addToHistory } from './command-history.ts'
 import { ControlFlow, ShellError } from './control-flow.ts'
 import { Shell } from './shell.ts'
 import type { ShellSetup } from './shell-state.ts'
+import { exitCodeForSignal } from './signals.ts'
 import type { OpenInput } from './streams.ts'
 import { BrokenPipe } from './streams.ts'
 import type { ShellSnapshot } from './system.ts'
@@ -37,8 +38,7 @@ export class InteractiveShell extends Shell {
         yield* this.runTopLevel(text, startIndex)
       } catch (error) {
         if (error instanceof ControlFlow && error.kind === 'exit') return error.value
-        // 130 is 128 + SIGINT.
-        if (error instanceof Interrupted) this.status = 130
+        if (error instanceof Interrupted) this.status = exitCodeForSignal('INT')
         else if (error instanceof ShellError) yield* this.printError(error.message)
         else if (!(error instanceof ControlFlow || error instanceof BrokenPipe)) throw error
       }

@@ -50,11 +50,8 @@ export function* runQuickProgram(
   }
   if (!canStreamLines(argv)) {
     const hasEnoughInput = getStopCondition(argv)
-    return (
-      (yield* run(
-        hasEnoughInput === null ? yield* stdin.readAll() : yield* stdin.readUntil(hasEnoughInput),
-      )) ?? 1
-    )
+    const input = hasEnoughInput === null ? yield* stdin.readAll() : yield* stdin.readUntil(hasEnoughInput)
+    return (yield* run(input)) ?? 1
   }
   // Use the lowest exit code, so that `grep` exits with 0 if any chunk matched.
   let minExitCode: number | null = null
@@ -94,7 +91,9 @@ function invokeProgram(program: Program, call: Call): ProgramResult {
 const MULTI_LINE_OPTIONS = /^-[a-zA-Z]*[cqmnsABC]/
 /** For each program, a pattern for the arguments with which it keeps no state between lines. */
 const STATELESS_ARG_PATTERNS: Readonly<Record<string, RegExp>> = {
+  // No `BEGIN`, `END` or `NR`, and no operator that could modify a variable.
   awk: /^(?!.*\b(?:BEGIN|END|NR)\b)(?:[^=+-]|[=!<>]=)*$/s,
+  // A substitution, or `/pattern/d`.
   sed: /^(?:s(\W).*\1.*\1[gi]*|\/[^/]*\/d)$/,
   cat: /^/,
   cut: /^/,

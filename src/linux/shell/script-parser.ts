@@ -63,8 +63,9 @@ const CLOSING_DELIMITERS: Readonly<Record<string, string>> = {
 
 /** Returns the word or operator at `position`, or the control operator immediately before it. */
 function tokenAt(text: string, position: number): string {
-  const start = /[;&|]/.test(text.charAt(position - 1)) && !/^\s*[;&|]/.test(text.slice(position)) ? 1 : 0
-  return /^\s*(;;|&&|\|\||\W|\w+)/.exec(text.slice(position - start))?.[1] ?? ''
+  const followsOperator = /[;&|]/.test(text.charAt(position - 1)) && !/^\s*[;&|]/.test(text.slice(position))
+  const start = followsOperator ? position - 1 : position
+  return /^\s*(;;|&&|\|\||\W|\w+)/.exec(text.slice(start))?.[1] ?? ''
 }
 
 /** Converts a parser error to the message and line number that the given shell would report. */
@@ -85,13 +86,10 @@ function toSyntaxError(
         `unexpected EOF while looking for matching \`${closingDelimiter}'`,
         lineAt(source, pos),
       )
-    const description = closingDelimiter === ')' || closingDelimiter === '}' ? `end of file` : 'quoted string'
-    return new ShellSyntaxError(
-      description === 'end of file'
-        ? formatUnexpected(dialect, description, closingDelimiter)
-        : `${dialect === 'ash' ? 'syntax error: unterminated' : 'Syntax error: Unterminated'} quoted string`,
-      lastLine,
-    )
+    if (closingDelimiter === ')' || closingDelimiter === '}')
+      return new ShellSyntaxError(formatUnexpected(dialect, 'end of file', closingDelimiter), lastLine)
+    const prefix = dialect === 'ash' ? 'syntax error: unterminated' : 'Syntax error: Unterminated'
+    return new ShellSyntaxError(`${prefix} quoted string`, lastLine)
   }
   const [, expected = ''] = /^expected '([^']+)'/.exec(message) ?? []
   const [, unexpected = ''] = /unexpected token '([^']+)'/.exec(message) ?? []

@@ -22,6 +22,7 @@ import { applyRedirections } from './redirection.ts'
 import { parseScript } from './script-parser.ts'
 import type { ShellContext } from './shell-context.ts'
 import { ShellState } from './shell-state.ts'
+import { exitCodeForSignal } from './signals.ts'
 import type { Source } from './source.ts'
 import { sliceSource } from './source.ts'
 import type { Streams } from './streams.ts'
@@ -122,6 +123,7 @@ export class Shell extends ShellState implements ShellContext {
   protected *runTopLevel(text: string, startIndex: number): Task<void> {
     this.source = { text, line: 1 }
     const { statements, syntaxError } = parseScript(this.source, this.dialect)
+    // `set -n` (`noexec`) only checks the syntax.
     if (this.options.has('n')) {
       if (syntaxError !== null) throw syntaxError
       return
@@ -187,8 +189,7 @@ export class Shell extends ShellState implements ShellContext {
         this.hasExited = error.kind === 'exit'
         return yield* this.runExitTrap(error.value)
       }
-      // 141 is 128 + SIGPIPE.
-      if (error instanceof BrokenPipe) return 141
+      if (error instanceof BrokenPipe) return exitCodeForSignal('PIPE')
       if (error instanceof Killed && (yield* this.shouldRunExitTrap(error)))
         return yield* this.runExitTrap(error.signal.exitCode)
       if (!(error instanceof ShellError)) throw error
@@ -236,7 +237,8 @@ export class Shell extends ShellState implements ShellContext {
     const { commands, operators } = command
     for (const [index, pipeline] of commands.entries()) {
       const operator = operators[index - 1]
-      if (operator !== undefined && (this.status === 0) !== (operator === '&&')) continue
+      const shortCircuits = operator === '&&' ? this.status !== 0 : this.status === 0
+      if (operator !== undefined && shortCircuits) continue
       const isLast = index === commands.length - 1
       if (isLast) yield* this.runPipelineWithErrexit(pipeline)
       else yield* this.runAsCondition(() => this.runPipelineNode(pipeline))
@@ -376,6 +378,7 @@ export class Shell extends ShellState implements ShellContext {
     // them.
     this.replacesProcess =
       this.tailCommands.has(node) && [...this.traps.values()].every((command) => command === '')
+    // A background job is already a separate process, so `( … ) &` needs no further subshell.
     if (this.replacesProcess && node.type === 'Subshell' && this.parentShellPid !== undefined)
       return yield* this.runList(node.body.commands)
     switch (node.type) {

@@ -54,5 +54,8 @@ export function parseDeliverableSignal(spec: string): Signal | undefined {
 
 export const signalNumber = (name: string): number => NAMES_BY_NUMBER.indexOf(name)
 
+/** A process that is killed by a signal exits with 128 plus the signal number. */
+export const exitCodeForSignal = (name: Signal | 'PIPE'): number => 128 + signalNumber(name)
+
 /** All signal names in numeric order, starting at 1. */
 export const SIGNAL_NAMES: readonly string[] = NAMES_BY_NUMBER.slice(1)

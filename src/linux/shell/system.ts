@@ -263,6 +263,10 @@ export const startProcess = (process: ProcessStart): Task<number> =>
   performEffect({ effect: 'program-start', process })
 export const startDaemon = (process: ProcessStart): Task<number> =>
   performEffect({ effect: 'program-start', process, isDaemon: true })
+/** Special PIDs for `waitFor`. See the `program-wait` effect. */
+export const ALL_CHILDREN = 0
+export const SIGNAL_ONLY = -1
+
 export const waitFor = (pid: number, timeout: Micros | null = null): Task<number> =>
   performInterruptible({ effect: 'program-wait', pid, timeout })
 
@@ -281,7 +285,7 @@ export function* waitForShutdown(): Task<void> {
       USR2: 'ignore',
     }),
   )
-  yield* waitFor(-1)
+  yield* waitFor(SIGNAL_ONLY)
 }
 
 export function* request(request: NetworkRequest): Task<NetworkResponse> {

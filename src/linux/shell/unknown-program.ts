@@ -3,7 +3,7 @@
 import { seconds } from '../../simulator/micros.ts'
 import type { Task } from '../../simulator/task.ts'
 import { ANY_PORT } from '../sockets/bind-address.ts'
-import { listen, sleep, step, waitFor, waitForShutdown } from './system.ts'
+import { listen, SIGNAL_ONLY, sleep, step, waitFor, waitForShutdown } from './system.ts'
 
 /** The assumed duration of a one-off command, such as an install, a migration or a build. */
 const WORK_DURATION = seconds(2)
@@ -19,7 +19,6 @@ export function* runUnknownProgram(name: string, isLastCommand: boolean): Task<n
     return 0
   }
   yield* listen(ANY_PORT)
-  // `waitFor(-1)` blocks without installing signal handlers.
-  yield* INTERPRETERS.test(name) ? waitFor(-1) : waitForShutdown()
+  yield* INTERPRETERS.test(name) ? waitFor(SIGNAL_ONLY) : waitForShutdown()
   return 0
 }

@@ -146,8 +146,8 @@ export const createLookupBuiltins = (getBuiltins: () => Builtins): Builtins => (
   type: createTypeBuiltin(getBuiltins),
   command: createCommandBuiltin(getBuiltins),
   *builtin(shell, args) {
-    const handler = Object.hasOwn(getBuiltins(), args[0] ?? '') ? getBuiltins()[args[0] ?? ''] : undefined
-    if (handler === undefined && !ALSO_BUILT_IN.has(args[0] ?? ''))
+    const name = args[0] ?? ''
+    if (!Object.hasOwn(getBuiltins(), name) && !ALSO_BUILT_IN.has(name))
       return yield* failBuiltin(shell, `builtin: ${args[0]}: not a shell builtin`)
     yield* shell.runWithoutFunctions(args)
     return shell.status

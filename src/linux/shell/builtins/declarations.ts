@@ -72,6 +72,7 @@ function* declareVariable(
   text: string | undefined,
   { added, removed }: Declaration,
 ): Task<void> {
+  // Attributes such as `i` and `A` affect the assignment, whereas `r` would forbid it and must follow it.
   const preAssignAttributes = added.replace(/[rx]/g, '')
   if (preAssignAttributes !== '' || text === undefined)
     shell.variables.updateAttributes(name, preAssignAttributes, removed)

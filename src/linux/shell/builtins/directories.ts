@@ -42,10 +42,9 @@ const STACK_VARIABLE = '[directories'
 const printStack = (shell: ShellContext): Task<void> => {
   const home = shell.get('HOME') ?? ''
   const paths = [shell.directory, ...shell.elements(STACK_VARIABLE).map(([, path]) => path)]
-  return print(
-    shell,
-    `${paths.map((path) => (home !== '' && path.startsWith(home) ? `~${path.slice(home.length)}` : path)).join(' ')}\n`,
-  )
+  const abbreviateHome = (path: string): string =>
+    home !== '' && path.startsWith(home) ? `~${path.slice(home.length)}` : path
+  return print(shell, `${paths.map(abbreviateHome).join(' ')}\n`)
 }
 
 export const DIRECTORY_BUILTINS: Builtins = {

@@ -49,11 +49,10 @@ function* test(shell: ShellContext, args: readonly string[], name = 'test'): Tas
   const result = yield* step((system) => {
     try {
       if (dialect === 'dash' && args[1] === '==') throw new ShellError('unknown operand')
-      return evaluateTestArgs(args, directory, system, (operator, operand) =>
+      const isTrue = evaluateTestArgs(args, directory, system, (operator, operand) =>
         evaluateShellTest(shell, operator, operand),
       )
-        ? 0
-        : 1
+      return isTrue ? 0 : 1
     } catch (error) {
       if (error instanceof ShellError) return error.message
       throw error

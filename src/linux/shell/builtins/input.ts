@@ -10,6 +10,9 @@ import { setReference } from '../words/references.ts'
 import type { Builtins } from './builtin.ts'
 import { failBuiltin, isValidIdentifier } from './builtin.ts'
 
+/** Only the first character of `-d` counts, and an empty argument means NUL. */
+const parseDelimiter = (argument = '\n'): string => argument.charAt(0) || '\0'
+
 /** Returns null if the descriptor isn't open for reading. */
 function findInput(shell: ShellContext, descriptor: string | undefined): Input | null {
   const stream = streamAt(shell.streams, Number(descriptor ?? 0))
@@ -59,7 +62,7 @@ function* read(shell: ShellContext, args: readonly string[]): Task<number> {
   if (input instanceof OpenInput) input.prompt = options.get('p') ?? ''
   const exactLength = options.get('N')
   const maxLength = Number(exactLength ?? options.get('n') ?? Infinity)
-  const delimiter = exactLength === undefined ? (options.get('d') ?? '\n').charAt(0) || '\0' : ''
+  const delimiter = exactLength === undefined ? parseDelimiter(options.get('d')) : ''
   const { text, isComplete } = yield* readRecord(input, delimiter, maxLength, options.has('r'))
   const status = isComplete ? 0 : 1
   const stripMarkers = (word: string): string => word.replaceAll(ESCAPE_MARKER, '')
@@ -126,7 +129,7 @@ function* mapfile(shell: ShellContext, args: readonly string[]): Task<number> {
   const input = findInput(shell, options.get('u'))
   if (input === null)
     return yield* failBuiltin(shell, 'mapfile: invalid file descriptor: Bad file descriptor')
-  const delimiter = (options.get('d') ?? '\n').charAt(0) || '\0'
+  const delimiter = parseDelimiter(options.get('d'))
   const skipCount = Number(options.get('s') ?? 0)
   const maxLines = Number(options.get('n') ?? 0) || Infinity
   const lines: string[] = []

@@ -4,10 +4,16 @@ import { ControlFlow } from '../control-flow.ts'
 import { kill as killProgram, resolvePid } from '../programs/system.ts'
 import { runQuickProgram } from '../quick-program.ts'
 import type { ShellContext } from '../shell-context.ts'
-import { parseDeliverableSignal, parseSignalName, SIGNAL_NAMES, signalNumber } from '../signals.ts'
+import {
+  exitCodeForSignal,
+  parseDeliverableSignal,
+  parseSignalName,
+  SIGNAL_NAMES,
+  signalNumber,
+} from '../signals.ts'
 import { CapturedOutput } from '../streams.ts'
 import type { Dispositions, Signal } from '../system.ts'
-import { step, waitFor } from '../system.ts'
+import { ALL_CHILDREN, step, waitFor } from '../system.ts'
 import { singleQuote } from '../words/quoting.ts'
 import type { Builtins } from './builtin.ts'
 import { createProgramContext, failBuiltin, print } from './builtin.ts'
@@ -23,9 +29,10 @@ function* trap(shell: ShellContext, args: readonly string[]): Task<number> {
     yield* print(shell, `${SIGNAL_NAMES.map((name, i) => `${i + 1}) SIG${name}`).join(' ')}\n`)
     return 0
   }
-  // A lone signal argument resets that signal to its default action.
+  // `trap - INT`, `trap 2 15` and `trap INT` all restore the default action.
   const isReset = first === '-' || /^\d+$/.test(first) || operands.length === 1
-  const names = first === '-' || !isReset ? operands.slice(1) : operands
+  const startsWithAction = first === '-' || !isReset
+  const names = startsWithAction ? operands.slice(1) : operands
   shell.parentTraps = new Map()
   let exitCode = 0
   for (const signalSpec of names) {
@@ -101,7 +108,7 @@ function* kill(shell: ShellContext, args: readonly string[]): Task<number> {
   const command = name === 'KILL' ? undefined : shell.traps.get(name)
   if (command === undefined) {
     shell.traps.delete('EXIT')
-    throw new ControlFlow('exit', 128 + signalNumber(name))
+    throw new ControlFlow('exit', exitCodeForSignal(name))
   }
   if (command !== '') shell.budget.queueSignal(shellPid, name)
   return 0
@@ -111,8 +118,7 @@ function* wait(_shell: ShellContext, args: readonly string[]): Task<number> {
   const names = args.filter((arg) => !/^-[nf]$/.test(arg))
   const pids = yield* step(({ processes }) => names.map((arg) => resolvePid(arg, processes)))
   let status = 0
-  // PID 0 waits for all children.
-  for (const pid of pids.length > 0 ? pids : [0]) {
+  for (const pid of pids.length > 0 ? pids : [ALL_CHILDREN]) {
     status = yield* waitFor(pid)
     // A trapped signal interrupts `wait`, and `status` is then the negated signal number.
     if (status < 0) return 128 - status

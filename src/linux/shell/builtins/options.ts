@@ -43,9 +43,11 @@ const BASH_ONLY_OPTIONS: ReadonlySet<string> = new Set([
 const isEnabled = (shell: ShellContext, name: string): boolean =>
   ALWAYS_ENABLED.has(name) || shell.options.has(normalizeOptionName(name))
 
-const isSupported = ({ dialect }: ShellContext, name: string): boolean =>
-  OPTION_NAMES.includes(name) &&
-  (dialect === 'bash' || !(BASH_ONLY_OPTIONS.has(name) || (dialect === 'dash' && name === 'pipefail')))
+function isSupported({ dialect }: ShellContext, name: string): boolean {
+  if (!OPTION_NAMES.includes(name)) return false
+  if (dialect === 'dash' && name === 'pipefail') return false
+  return dialect === 'bash' || !BASH_ONLY_OPTIONS.has(name)
+}
 
 function* set(shell: ShellContext, args: readonly string[]): Task<number> {
   if (args.length === 0) {
@@ -57,7 +59,8 @@ function* set(shell: ShellContext, args: readonly string[]): Task<number> {
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? ''
     if (arg === '--' || arg === '-' || !/^[-+]/.test(arg)) {
-      if (arg !== '-' || i < args.length - 1) shell.parameters = args.slice(arg.startsWith('-') ? i + 1 : i)
+      const isTrailingHyphen = arg === '-' && i === args.length - 1
+      if (!isTrailingHyphen) shell.parameters = args.slice(arg.startsWith('-') ? i + 1 : i)
       return 0
     }
     const applyOption = (name: string): void => {

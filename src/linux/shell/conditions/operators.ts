@@ -2,7 +2,7 @@
 import type { FileEntry } from '../../files/files.ts'
 import { joinPath } from '../../files/files.ts'
 import type { Owner } from '../../files/identity.ts'
-import { READ, WRITE } from '../../files/identity.ts'
+import { EXECUTE, READ, SETGID, SETUID, STICKY, WRITE } from '../../files/identity.ts'
 import { ShellError } from '../control-flow.ts'
 import type { FileType } from '../devices.ts'
 import { getFileType } from '../devices.ts'
@@ -11,7 +11,6 @@ import type { System } from '../system.ts'
 export const UNARY_OPERATORS: ReadonlySet<string> = new Set(
   [...'abcdefghknoprstuvwxzGLNORS'].map((letter) => `-${letter}`),
 )
-const EXECUTE = 1
 const FILE_TYPE_TESTS: Readonly<Record<string, FileType>> = {
   '-f': 'file',
   '-d': 'directory',
@@ -30,7 +29,8 @@ export function evaluateUnary(
   if (operator === '-z') return operand === ''
   if (operator === '-n') return operand !== ''
   if (operator === '-t' || operand === '') return false
-  const entry = files.find(joinPath(directory, operand), operator !== '-L' && operator !== '-h')
+  const followsLinks = operator !== '-L' && operator !== '-h'
+  const entry = files.find(joinPath(directory, operand), followsLinks)
   // A `gone` entry marks a deleted file.
   if (entry === undefined || entry.kind === 'gone') return false
   if (Object.hasOwn(FILE_TYPE_TESTS, operator))
@@ -52,11 +52,11 @@ export function evaluateUnary(
     case '-h':
       return entry.kind === 'link'
     case '-u':
-      return (mode & 0o4000) !== 0
+      return (mode & SETUID) !== 0
     case '-g':
-      return (mode & 0o2000) !== 0
+      return (mode & SETGID) !== 0
     case '-k':
-      return (mode & 0o1000) !== 0
+      return (mode & STICKY) !== 0
     case '-O':
       return uid === user.uid
     case '-G':

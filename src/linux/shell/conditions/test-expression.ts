@@ -21,7 +21,8 @@ export function* evaluateTestExpression(node: TestExpression, shell: ShellContex
     case 'TestLogical': {
       for (const operand of node.operands) {
         const value = yield* evaluateTestExpression(operand, shell)
-        if (value === (node.operator === '||')) return value
+        const shortCircuits = node.operator === '||' ? value : !value
+        if (shortCircuits) return value
       }
       return node.operator === '&&'
     }
@@ -85,10 +86,10 @@ function* evaluateComparison(
     `[[ ${left === '' ? "''" : left} ${operator} ${rightText === '' ? "''" : rightText} ]]`,
   )
   if (operator === '=~') return yield* matchRegex(shell, left, rightText, ignoresCase)
-  if (isPattern)
-    return (
-      compileGlob(rightText, { isExtended: true, ignoresCase }).matchesFully(left) !== (operator === '!=')
-    )
+  if (isPattern) {
+    const isMatch = compileGlob(rightText, { isExtended: true, ignoresCase }).matchesFully(left)
+    return operator === '!=' ? !isMatch : isMatch
+  }
   const compareNumbers = Object.hasOwn(NUMERIC_COMPARISONS, operator)
     ? NUMERIC_COMPARISONS[operator]
     : undefined

@@ -136,6 +136,7 @@ export class RegexParser {
   }
 
   private parseGroup(depth: number): PatternNode {
+    // Perl's special groups: lookarounds, `(?:`, named groups and the `(?i)` flag.
     const [opening, kind] =
       (this.dialect === 'perl' && /^\?(<?[=!]|:|P?<\w+>|i\))/.exec(this.text.slice(this.position))) || []
     if (opening !== undefined) this.position += opening.length
@@ -235,8 +236,10 @@ export class RegexParser {
       throw new PatternError(rest.includes('\\}') ? 'Invalid content of \\{\\}' : 'Unmatched \\{')
     }
     this.position += match[0].length
-    const min = Number(match[1])
-    const max = match[2] === '' ? min : match[3] === '' ? Infinity : Number(match[3])
+    const [, minText, comma, maxText] = match
+    const min = Number(minText)
+    const upperBound = maxText === '' ? Infinity : Number(maxText)
+    const max = comma === '' ? min : upperBound
     if (max < min || min > MAX_REPEATS) throw new PatternError('Invalid content of \\{\\}')
     return [min, max]
   }

@@ -98,8 +98,9 @@ class Matcher {
         return end
       }
       case 'backreference': {
-        const [start, end] = this.groups[node.number] ?? [0, -1]
-        if (end < 0) return null
+        const span = this.groups[node.number]
+        if (span === undefined) return null
+        const [start, end] = span
         const [expected, actual] = [text.slice(start, end), text.slice(position, position + end - start)]
         const isSame = node.ignoresCase
           ? expected.toLowerCase() === actual.toLowerCase()
@@ -225,6 +226,7 @@ class Matcher {
     next: Continuation,
   ): number | null {
     const { node, min, max, isLazy } = repeat
+    // Once `min` is reached, an empty repetition is rejected, because it could repeat forever.
     const matchAnother = (): number | null =>
       count >= max
         ? null
@@ -306,6 +308,7 @@ function findLongerMatch(
   try {
     matcher.matchSequence([root], 0, start, (position) => {
       if (position > (best?.end ?? firstEnd)) best = { end: position, groups: [...matcher.groups] }
+      // Reporting a failure makes the matcher backtrack and try the remaining alternatives.
       return position === text.length ? position : null
     })
   } catch (error) {

@@ -149,8 +149,11 @@ function buildBody(options: Options): {
 
 /** The versions of TLS that the options allow. */
 function getTlsRange(options: Options): { readonly from: number; readonly to: number } {
+  // An option's index in `TLS_VERSIONS` is its minor version.
   const minIndex = TLS_VERSIONS.findLastIndex((version) => options.has(version))
-  return { from: minIndex < 0 ? 1.2 : 1 + minIndex / 10, to: Number(options.get('tls-max') ?? 1.3) || 1.3 }
+  const from = minIndex < 0 ? 1.2 : 1 + minIndex / 10
+  const to = Number(options.get('tls-max')) || 1.3
+  return { from, to }
 }
 
 /** The system's trusted CA certificates. */
@@ -325,7 +328,9 @@ const formatVerboseLog = (
   const requestLines = [`${method} ${path} HTTP/1.1`, `Host: ${host}${port === 80 ? '' : `:${port}`}`]
   for (const [name, value] of Object.entries(headers)) requestLines.push(`${toHeaderCase(name)}: ${value}`)
   const responseLines = formatResponseHead(status, responseHeaders).split('\r\n').slice(0, -1)
-  return `*   Trying ${address}:${port}...\n* Connected to ${host} (${address}) port ${port}\n${[...requestLines, ''].map((line) => `> ${line}\n`).join('')}${responseLines.map((line) => `< ${line}\n`).join('')}`
+  const requestText = [...requestLines, ''].map((line) => `> ${line}\n`).join('')
+  const responseText = responseLines.map((line) => `< ${line}\n`).join('')
+  return `*   Trying ${address}:${port}...\n* Connected to ${host} (${address}) port ${port}\n${requestText}${responseText}`
 }
 
 const formatWriteOut = (format: string, status: number, elapsedMs: number): string =>

@@ -3,7 +3,7 @@ import type { Micros } from '../../../simulator/micros.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { FileEntry } from '../../files/files.ts'
 import { baseName, FileError, joinPath } from '../../files/files.ts'
-import { hasPermission, READ, WRITE } from '../../files/identity.ts'
+import { EXECUTE, hasPermission, READ, WRITE } from '../../files/identity.ts'
 import type { Pattern } from '../pattern.ts'
 import { compileGlob, compileRegex } from '../pattern.ts'
 import type { LongProgram, Run } from '../program.ts'
@@ -278,14 +278,14 @@ class ExpressionParser {
         const name = this.parseArgument(token)
         return ({ entry }, { user }) => {
           const id = name === 'root' ? 0 : name === user.name ? user.uid : Number(name)
-          return idsOf(entry)[/user|uid/.test(token) ? 0 : 1] === id
+          const [uid, gid] = idsOf(entry)
+          return id === (/user|uid/.test(token) ? uid : gid)
         }
       }
       case '-readable':
       case '-writable':
       case '-executable': {
-        // 1 is the execute permission.
-        const permission = token === '-readable' ? READ : token === '-writable' ? WRITE : 1
+        const permission = token === '-readable' ? READ : token === '-writable' ? WRITE : EXECUTE
         return ({ entry }, { user }) => !('mode' in entry) || hasPermission(user, entry, permission)
       }
       case '-false':
@@ -382,7 +382,8 @@ class TreeWalker {
       case 'or': {
         for (const part of expression.tests) {
           const result = yield* this.evaluate(part, file)
-          if (result === (expression.kind === 'or') || this.hasQuit) return result
+          const shortCircuits = expression.kind === 'or' ? result : !result
+          if (shortCircuits || this.hasQuit) return result
         }
         return expression.kind === 'and'
       }
@@ -443,6 +444,7 @@ class TreeWalker {
 }
 
 export const find: LongProgram = function* (run) {
+  // The leading options that control symlink handling are accepted but ignored.
   const args = run.args.filter((token, i) => !(/^-[LPH]$/.test(token) && i < 2))
   const expressionStart = args.findIndex((token) => /^(?:-.|[!(),]$)/.test(token))
   const startingPoints = expressionStart < 0 ? args : args.slice(0, expressionStart)

@@ -97,11 +97,11 @@ function listFilesRecursively(
   const name = path.slice(path.lastIndexOf('/') + 1)
   if (call.find(path)?.kind !== 'directory') {
     if (isOperand) return [path]
-    // `1` is `--include`, `2` is `--exclude` and `3` is `--exclude-dir`.
-    const isExcluded = (options.has('1') && !matchesGlobOption('1', name)) || matchesGlobOption('2', name)
+    const isIncluded = !options.has(LONG_OPTIONS.include) || matchesGlobOption(LONG_OPTIONS.include, name)
+    const isExcluded = !isIncluded || matchesGlobOption(LONG_OPTIONS.exclude, name)
     return isExcluded ? [] : [path]
   }
-  if (!isOperand && matchesGlobOption('3', name)) return []
+  if (!isOperand && matchesGlobOption(LONG_OPTIONS['exclude-dir'], name)) return []
   return call.system.files
     .list(call.resolvePath(path))
     .flatMap((child) =>
@@ -115,6 +115,7 @@ type Decoder = (text: string) => string
 export const createGrep =
   (decode: Decoder): Program =>
   (call) => {
+    // `-5` means `-C5`, unless it is the value of another option.
     const args = call.args.map((arg, i) =>
       /^-[ABCmef]$/.test(call.args[i - 1] ?? '') ? arg : arg.replace(/^-(\d+)$/, '-C$1'),
     )
@@ -197,8 +198,7 @@ class FileSearch {
     this.find = find
     this.name = name === '-' && !call.isBusybox ? '(standard input)' : name
     this.showsFileName = showsFileName
-    // `~` is `--color`.
-    this.usesColor = options.get('~') === 'always'
+    this.usesColor = options.get(LONG_OPTIONS.color) === 'always'
   }
 
   /** Searches the text and prints the results. Returns true if any line was selected. */
@@ -218,7 +218,7 @@ class FileSearch {
     }
     if (options.has('q')) return false
     if (options.has('l') || options.has('L')) {
-      const isListed = count > 0 === options.has('l')
+      const isListed = options.has('l') ? count > 0 : count === 0
       if (isListed) call.out += this.name + (options.has('Z') ? '\0' : '\n')
       return count > 0
     }
@@ -259,21 +259,17 @@ class FileSearch {
     const after = Number(options.get('A') ?? options.get('C') ?? 0)
     const before = Number(options.get('B') ?? options.get('C') ?? 0)
     const hasContext = options.has('A') || options.has('B') || options.has('C')
-    // `4` is `--no-group-separator` and `5` is `--group-separator`.
-    const separator = options.has('4') ? null : (options.get('5') ?? '--')
+    const separator = options.has(LONG_OPTIONS['no-group-separator'])
+      ? null
+      : (options.get(LONG_OPTIONS['group-separator']) ?? '--')
     let lastPrintedIndex = -1
     let offset = 0
     const parts: string[] = []
     for (const [index, line] of lines.entries()) {
       const isInContext = selectedLines.slice(Math.max(0, index - after), index + before + 1).includes(true)
       if (isInContext) {
-        if (
-          hasContext &&
-          separator !== null &&
-          lastPrintedIndex >= 0 &&
-          index > lastPrintedIndex + 1 &&
-          !options.has('o')
-        )
+        const followsGap = lastPrintedIndex >= 0 && index > lastPrintedIndex + 1
+        if (hasContext && separator !== null && followsGap && !options.has('o'))
           parts.push(`${this.colorize(separator, 'sign')}\n`)
         lastPrintedIndex = index
         const isSelected = selectedLines[index] === true

@@ -13,7 +13,7 @@ import { OpenInput } from '../streams.ts'
 import { listen, request, resolveName, sleep, step } from '../system.ts'
 import { curl } from './curl.ts'
 import { FOREVER } from './dates/durations.ts'
-import { ping, resolveHost, traceroute } from './ping.ts'
+import { DNS_TIMEOUT_SECONDS, ping, resolveHost, traceroute } from './ping.ts'
 import {
   buildHeaders,
   CONNECT_TIMEOUT_SECONDS,
@@ -99,7 +99,7 @@ function* queryServer(
   server: string | undefined,
   question: Omit<DnsQuestion, 'timeoutSeconds'>,
 ): Task<DnsResponse> {
-  const query = { ...question, timeoutSeconds: 15 }
+  const query = { ...question, timeoutSeconds: DNS_TIMEOUT_SECONDS }
   if (server === undefined) return yield* resolveName(query)
   const address = yield* resolveHost(server)
   return address === undefined
@@ -189,8 +189,10 @@ const dig: LongProgram = function* (run) {
   const rows = records
     .map((record) => `${record.name}.\t30\tIN\t${record.type}\t${formatRecordValue(record)}\n`)
     .join('')
+  const questionName = records[0]?.name ?? name.replace(/\.$/, '')
+  const answerSection = rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`
   yield* run.streams.stdout.write(
-    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${records[0]?.name ?? name.replace(/\.$/, '')}.\t\tIN\t${type}\n\n${rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`};; SERVER: ${response.server}#53(${response.server})\n`,
+    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${questionName}.\t\tIN\t${type}\n\n${answerSection};; SERVER: ${response.server}#53(${response.server})\n`,
   )
   return 0
 }
@@ -291,7 +293,7 @@ const getent: LongProgram = function* (run) {
     const hostsFileAddress = yield* step(({ files }) => lookUpHostAddress(files.find(HOSTS_PATH), name))
     const dnsResponse =
       hostsFileAddress === null
-        ? yield* resolveName({ name, type: 'A', search: true, timeoutSeconds: 15 })
+        ? yield* resolveName({ name, type: 'A', search: true, timeoutSeconds: DNS_TIMEOUT_SECONDS })
         : null
     const record =
       dnsResponse?.kind === 'records' ? dnsResponse.records.find(({ type }) => type === 'A') : undefined

@@ -11,12 +11,22 @@ import type { LongProgram } from '../program.ts'
 import { request, resolveName, sleep, step } from '../system.ts'
 import { fail } from './web-requests.ts'
 
+export const DNS_TIMEOUT_SECONDS = 15
+const DEFAULT_PAYLOAD_BYTES = 56
+const ICMP_HEADER_BYTES = 8
+const IP_HEADER_BYTES = 20
+
 /** Resolves a host through `/etc/hosts`, then DNS. Returns undefined if it has no address. */
 export function* resolveHost(host: string): Task<string | undefined> {
   if (isIpv4Address(host)) return host
   const hostsFileAddress = yield* step(({ files }) => lookUpHostAddress(files.find(HOSTS_PATH), host))
   if (hostsFileAddress !== null) return hostsFileAddress
-  const response = yield* resolveName({ name: host, type: 'A', search: true, timeoutSeconds: 15 })
+  const response = yield* resolveName({
+    name: host,
+    type: 'A',
+    search: true,
+    timeoutSeconds: DNS_TIMEOUT_SECONDS,
+  })
   return response.kind === 'records' ? response.records.find(({ type }) => type === 'A')?.value : undefined
 }
 
@@ -32,6 +42,7 @@ function* sendEcho(
 export const ping: LongProgram = function* (run) {
   const options = parseOptions(run.args, 'c:W:w:i:qs:t:M:I:46n', {})
   const [host = ''] = options.operands
+  // One packet is sent per second, so the deadline in seconds (`-w`) also limits the count.
   const count = Math.min(Number(options.get('c')) || Infinity, Number(options.get('w')) || Infinity)
   const isBusybox = yield* step(({ installed }) => installed.flavor === 'busybox')
   const address = yield* resolveHost(host)
@@ -42,9 +53,10 @@ export const ping: LongProgram = function* (run) {
       isBusybox ? 1 : 2,
     )
   const { stdout } = run.streams
-  const bytes = Number(options.get('s')) || 56
+  const bytes = Number(options.get('s')) || DEFAULT_PAYLOAD_BYTES
+  const packetBytes = bytes + (ICMP_HEADER_BYTES + IP_HEADER_BYTES)
   yield* stdout.write(
-    `PING ${host} (${address})${isBusybox ? `: ${bytes} data bytes` : ` ${bytes}(${bytes + 28}) bytes of data.`}\n`,
+    `PING ${host} (${address})${isBusybox ? `: ${bytes} data bytes` : ` ${bytes}(${packetBytes}) bytes of data.`}\n`,
   )
   const id = yield* step(({ now }) => now % 2 ** 16)
   const ttl = Number(options.get('t')) || INITIAL_TTL
@@ -62,7 +74,7 @@ export const ping: LongProgram = function* (run) {
     if (response.kind === 'answered') {
       received++
       const sequenceField = `${isBusybox ? '' : 'icmp_'}seq=${sequence}`
-      line = `${bytes + 8} bytes from ${address}: ${sequenceField} ttl=${response.ttl ?? INITIAL_TTL} time=${millis.toFixed(3)} ms\n`
+      line = `${bytes + ICMP_HEADER_BYTES} bytes from ${address}: ${sequenceField} ttl=${response.ttl ?? INITIAL_TTL} time=${millis.toFixed(3)} ms\n`
     } else if (response.kind === 'refused' && response.errno !== undefined)
       yield* fail(run, `local error: ${response.errno}`)
     else if (response.kind === 'refused') {

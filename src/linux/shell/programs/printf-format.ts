@@ -41,7 +41,8 @@ function formatInteger(value: number | bigint, { kind, flags, precision }: Direc
   const base = kind === 'o' ? 8 : kind.toLowerCase() === 'x' ? 16 : 10
   const isNegative = amount < 0n
   const digits = (isNegative ? -amount : amount).toString(base).padStart(precision ?? 0, '0')
-  const prefix = !flags.includes('#') || amount === 0n ? '' : base === 16 ? '0x' : base === 8 ? '0' : ''
+  const radixPrefix = base === 16 ? '0x' : base === 8 ? '0' : ''
+  const prefix = flags.includes('#') && amount !== 0n ? radixPrefix : ''
   const text = (isNegative ? '-' : '') + prefix + digits
   return kind === 'X' ? text.toUpperCase() : text
 }
@@ -52,7 +53,8 @@ function formatFixed(value: number, digits: number): string {
   if (digits > 60 || Math.abs(value) >= 1e15) return rounded
   const exact = value.toFixed(Math.min(MAX_DIGITS, digits + 40))
   const rest = exact.slice(exact.indexOf('.') + 1 + digits)
-  if (!/^50*$/.test(rest)) return rounded
+  const isTie = /^50*$/.test(rest)
+  if (!isTie) return rounded
   const truncated = exact.slice(0, exact.indexOf('.') + (digits === 0 ? 0 : 1 + digits))
   return Number(truncated.at(-1)) % 2 === 0 ? truncated : rounded
 }

@@ -5,6 +5,8 @@
 /** Extra digits of precision that absorb accumulated rounding errors. */
 const GUARD_DIGITS = 12
 
+/** The decimal digits used to compute a double, before adding those that its magnitude requires. */
+const BASE_DIGITS = 30
 /** Beyond this magnitude, `exp` overflows a double or underflows to zero. */
 const MAX_EXP_ARGUMENT = 750
 
@@ -50,6 +52,7 @@ function arcSeries(x: bigint, unit: bigint, sign: 1n | -1n): bigint {
 
 function exponential(x: bigint, unit: bigint): bigint {
   if (x < 0n) return (unit * unit) / exponential(-x, unit)
+  // Halve `x` until it is below 1/16, where the series converges quickly, then square once per halving.
   const halvings = BigInt((x / unit).toString(2).length + 4)
   // Each squaring doubles the error.
   const guardScale = powerOfTen(Number(halvings))
@@ -111,7 +114,7 @@ export function calculateReal(name: RealFunction, x: number): number {
     if (name === 'atan') return Math.sign(x) * calculateReal('atan', 1e300)
     return x === Infinity && name === 'ln' ? x : Number.NaN
   }
-  const digits = 30 + (name === 'exp' ? Math.ceil(Math.abs(x) / 2) : absDecimalExponent(x))
+  const digits = BASE_DIGITS + (name === 'exp' ? Math.ceil(Math.abs(x) / 2) : absDecimalExponent(x))
   return fromFixedPoint(evaluateFixedPoint(name, toFixedPoint(x, digits), digits), digits)
 }
 
@@ -124,7 +127,7 @@ export function atan2(y: number, x: number): number {
 
 export function realPower(base: number, exponent: number): number {
   if (base <= 0) return base === 0 ? (exponent > 0 ? 0 : Infinity) : Number.NaN
-  const digits = 30 + absDecimalExponent(base) + absDecimalExponent(exponent)
+  const digits = BASE_DIGITS + absDecimalExponent(base) + absDecimalExponent(exponent)
   const product =
     (evaluateFixedPoint('ln', toFixedPoint(base, digits), digits) * toFixedPoint(exponent, digits)) /
     powerOfTen(digits)

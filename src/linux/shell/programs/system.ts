@@ -104,6 +104,7 @@ export const kill: Program = (call) => {
     (arg, i) => !arg.startsWith('-') && (signalFlagIndex < 0 || i !== signalFlagIndex + 1),
   )
   const { system } = call
+  // `killall` and `pkill` fail unless a process matches.
   let exitCode = call.name === 'kill' ? 0 : 1
   for (const target of targets) {
     const pids =

@@ -16,9 +16,13 @@ const PREFIX_LENGTH = 155
 /** The position of the checksum in the header, in bytes. */
 const CHECKSUM_FIELD = { offset: 148, length: 8 } as const
 
+const FIELD_OFFSETS = { mode: 100, size: 124, mtime: 136, type: 156, target: 157, prefix: 345 } as const
+
+export const MEMBER_TYPES = { file: '0', hardLink: '1', symlink: '2', directory: '5' } as const
+
 export interface TarMember {
   readonly name: string
-  /** The type flag, such as `0` for a file, `2` for a symlink and `5` for a directory. */
+  /** The type flag, usually one of `MEMBER_TYPES`. */
   readonly type: string
   readonly mode: number
   readonly target: string
@@ -54,8 +58,11 @@ function encodeMember(name: string, entry: FileEntry): string | null {
   const names = splitName(name)
   if (names === null) return null
   const content = entry.kind === 'file' ? entry.text || '\0'.repeat(entry.bytes ?? 0) : ''
-  const type = entry.kind === 'directory' ? '5' : entry.kind === 'link' ? '2' : '0'
+  let type: string = MEMBER_TYPES.file
+  if (entry.kind === 'directory') type = MEMBER_TYPES.directory
+  else if (entry.kind === 'link') type = MEMBER_TYPES.symlink
   const mtime = 'at' in entry ? entry.at : 0
+  // The fields are the name, mode, UID, GID, size and modification time.
   const beforeChecksum = [
     padField(names[1], NAME_LENGTH),
     formatOctalField('mode' in entry ? entry.mode : 0o777, 8),
@@ -65,6 +72,7 @@ function encodeMember(name: string, entry: FileEntry): string | null {
     formatOctalField(VIRTUAL_EPOCH_SECONDS + Math.floor(mtime / 1_000_000), 12),
   ].join('')
   const target = entry.kind === 'link' ? entry.target : ''
+  // The fields are the type, link target, magic, version, user, group, two device numbers and name prefix.
   const afterChecksum = [
     type + padField(target, NAME_LENGTH),
     'ustar\0',
@@ -94,7 +102,7 @@ export function* readMembers(text: string): Generator<TarMember, void> {
     bytesToText(archive.subarray(from, from + length)).split('\0')[0] ?? ''
   let longName = ''
   for (let offset = 0; offset < archive.length && archive[offset] !== 0; ) {
-    const size = Number.parseInt(readField(offset + 124, 12), 8) || 0
+    const size = Number.parseInt(readField(offset + FIELD_OFFSETS.size, 12), 8) || 0
     const checksum = Number.parseInt(readField(offset + CHECKSUM_FIELD.offset, CHECKSUM_FIELD.length), 8)
     const from = offset + BLOCK_SIZE
     if (from > archive.length) throw new FileError('short read')
@@ -102,8 +110,8 @@ export function* readMembers(text: string): Generator<TarMember, void> {
     if (size < 0) throw new FileError('invalid tar header')
     const content = archive.subarray(from, from + size)
     if (content.length < size) throw new FileError('short read')
-    const type = readField(offset + 156, 1) || '0'
-    const prefix = readField(offset + 345, PREFIX_LENGTH)
+    const type = readField(offset + FIELD_OFFSETS.type, 1) || MEMBER_TYPES.file
+    const prefix = readField(offset + FIELD_OFFSETS.prefix, PREFIX_LENGTH)
     const name = longName || (prefix === '' ? '' : `${prefix}/`) + readField(offset, NAME_LENGTH)
     longName = ''
     // A name that doesn't fit in the header is stored in the preceding entry, as a GNU long name (`L`) or a
@@ -115,10 +123,11 @@ export function* readMembers(text: string): Generator<TarMember, void> {
         name,
         type,
         content,
-        mode: Number.parseInt(readField(offset + 100, 8), 8) & 0o777,
-        target: readField(offset + 157, NAME_LENGTH),
+        mode: Number.parseInt(readField(offset + FIELD_OFFSETS.mode, 8), 8) & 0o777,
+        target: readField(offset + FIELD_OFFSETS.target, NAME_LENGTH),
         at: micros(
-          ((Number.parseInt(readField(offset + 136, 12), 8) || 0) - VIRTUAL_EPOCH_SECONDS) * 1_000_000,
+          ((Number.parseInt(readField(offset + FIELD_OFFSETS.mtime, 12), 8) || 0) - VIRTUAL_EPOCH_SECONDS) *
+            1_000_000,
         ),
       }
     offset = from + Math.ceil(size / BLOCK_SIZE) * BLOCK_SIZE
@@ -158,11 +167,12 @@ export function extractMember(
   // Prevent path traversal outside the target directory.
   if (!isWithinPath(path, directory === '/' ? '' : directory))
     throw new FileError(`name with '..' skipped: ${name}`)
-  if (type === '5') return mkdirAll(files, path)
+  if (type === MEMBER_TYPES.directory) return mkdirAll(files, path)
   mkdirAll(files, parentOf(path))
   if (files.find(path, false)?.kind === 'directory') throw new FileError('Is a directory')
   if (files.find(path, false) !== undefined) files.remove(path)
-  if (type === '2') files.link(path, target)
-  else if (type === '1') files.write(path, files.read(joinPath(directory, target)), { mode })
+  if (type === MEMBER_TYPES.symlink) files.link(path, target)
+  else if (type === MEMBER_TYPES.hardLink)
+    files.write(path, files.read(joinPath(directory, target)), { mode })
   else files.write(path, bytesToText(content), { mode })
 }

@@ -12,6 +12,7 @@ import {
   extractMember,
   finishArchive,
   isWithinPath,
+  MEMBER_TYPES,
   packEntry,
   readMembers,
   stripArchiveTrailer,
@@ -100,10 +101,11 @@ export const tar: Program = (call) => {
 
 /** Formats a member as `tar tv` lists it. */
 function formatLongListing({ name, type, mode, content, target, at }: TarMember): string {
-  const entry = { mode, at, text: '', kind: type === '5' ? 'directory' : 'file' } as const
-  const permissions = type === '2' ? 'lrwxrwxrwx' : formatMode(entry)
+  const entry = { mode, at, text: '', kind: type === MEMBER_TYPES.directory ? 'directory' : 'file' } as const
+  const isSymlink = type === MEMBER_TYPES.symlink
+  const permissions = isSymlink ? 'lrwxrwxrwx' : formatMode(entry)
   const size = String(content.length).padStart(9)
-  return `${permissions} root/root ${size} ${strftime('%F %R', at)} ${name}${type === '2' ? ` -> ${target}` : ''}\n`
+  return `${permissions} root/root ${size} ${strftime('%F %R', at)} ${name}${isSymlink ? ` -> ${target}` : ''}\n`
 }
 
 interface TarSettings {

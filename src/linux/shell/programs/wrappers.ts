@@ -4,13 +4,17 @@ import { parseOptions } from '../options.ts'
 import { DEFAULT_PATH, findProgram } from '../path-lookup.ts'
 import type { LongProgram, Run } from '../program.ts'
 import { reportError, reportUsageError } from '../program.ts'
-import { parseDeliverableSignal, signalNumber } from '../signals.ts'
+import { exitCodeForSignal, parseDeliverableSignal } from '../signals.ts'
 import type { Output } from '../streams.ts'
 import { startProcess, step, waitFor } from '../system.ts'
 import { runTimed } from '../timed.ts'
 import { singleQuote } from '../words/quoting.ts'
 import { parseSleepDuration } from './dates/durations.ts'
 import { linesOf } from './text/lines.ts'
+
+const EXIT_TIMED_OUT = 124
+/** The exit code of `env` and `timeout` if the error is theirs rather than the command's. */
+const EXIT_WRAPPER_FAILED = 125
 
 /** Splits the arguments at the first non-option into the wrapper's options and the command. */
 function splitOptionsAndCommand(
@@ -37,7 +41,7 @@ const env: LongProgram = function* (run) {
   )
   const [optionArgs, rest] = splitOptionsAndCommand(args, 'uCS')
   const options = parseOptions(optionArgs, 'iu:C:0S:v', ENV_LONG_OPTIONS)
-  if (options.error !== '') return yield* reportUsageError(run, options.error, 125)
+  if (options.error !== '') return yield* reportUsageError(run, options.error, EXIT_WRAPPER_FAILED)
   const environment = new Map(options.has('i') || run.args[0] === '-' ? [] : run.environment)
   for (const name of options.all('u')) environment.delete(name)
   const argv = rest[0] === '-' ? rest.slice(1) : [...rest]
@@ -147,10 +151,11 @@ const timeout: LongProgram = function* (run) {
   const isBusybox = yield* step(({ installed }) => installed.flavor === 'busybox')
   const [optionArgs, rest] = splitOptionsAndCommand(run.args, 'sk')
   const options = parseOptions(optionArgs, 's:k:v', TIMEOUT_LONG_OPTIONS, 'pf')
-  if (options.error !== '') return yield* reportUsageError(run, options.error, 125)
+  if (options.error !== '') return yield* reportUsageError(run, options.error, EXIT_WRAPPER_FAILED)
   const [durationArg = '', ...command] = rest
   const limit = parseSleepDuration(durationArg)
-  if (limit === undefined) return yield* reportError(run, `invalid time interval ‘${durationArg}’`, 125)
+  if (limit === undefined)
+    return yield* reportError(run, `invalid time interval ‘${durationArg}’`, EXIT_WRAPPER_FAILED)
   const [program = ''] = command
   const path = run.environment.get('PATH') ?? DEFAULT_PATH
   const programKind = yield* step(({ files }) => findProgram(files, program, path, run.directory).kind)
@@ -159,8 +164,8 @@ const timeout: LongProgram = function* (run) {
   const signal = parseDeliverableSignal(options.get('s') ?? 'TERM') ?? 'TERM'
   const status = yield* runWithTimeout(run, command, limit, signal)
   if (status !== null) return status
-  if (signal === 'KILL' || options.has('p') || isBusybox) return 128 + signalNumber(signal)
-  return 124
+  if (signal === 'KILL' || options.has('p') || isBusybox) return exitCodeForSignal(signal)
+  return EXIT_TIMED_OUT
 }
 
 /** Returns the command's exit code, or null if it timed out. */

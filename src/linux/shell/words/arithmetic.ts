@@ -95,6 +95,7 @@ function* evaluateOperand(text: string, context: ArithmeticContext, depth: numbe
   }
   const value = (yield* context.get(word)) ?? ''
   if (!context.isBash && !/^\s*[-+]?\w*\s*$/.test(value)) throw new ExpansionError(`Illegal number: ${value}`)
+  // A decimal of up to 18 digits fits in 64 bits. Any other value is evaluated as an expression.
   return /^-?[1-9]\d{0,17}$/.test(value) ? BigInt(value) : yield* evaluateOperand(value, context, depth + 1)
 }
 

@@ -230,7 +230,8 @@ function* expandPart(
       return isQuoted ? fields.addLiteral(text) : fields.addSplit(text, separators)
     }
     case 'ArithmeticExpansion': {
-      const text = String(yield* evaluateArithmetic(part.expression, shell, part.text.slice(3, -2)))
+      const expressionText = part.text.slice('$(('.length, -'))'.length)
+      const text = String(yield* evaluateArithmetic(part.expression, shell, expressionText))
       return isQuoted ? fields.addLiteral(text) : fields.addSplit(text, separators)
     }
     case 'SimpleExpansion':

@@ -7,6 +7,7 @@ import type { Pattern } from '../pattern.ts'
 import { compileGlob } from '../pattern.ts'
 import { interpretEscapes } from '../programs/escapes.ts'
 import type { ShellContext } from '../shell-context.ts'
+import { nextIndex } from './arrays.ts'
 import { attributesOf, formatAssignment } from './declarations.ts'
 import { doubleQuote, singleQuote } from './quoting.ts'
 
@@ -232,7 +233,7 @@ function sliceArray(
 ): readonly string[] {
   const elements = shell.elements(name)
   const isAssociative = shell.variables.find(name)?.attributes.includes('A') === true
-  const from = offset < 0 ? Number(elements.at(-1)?.[0] ?? -1) + 1 + offset : offset
+  const from = offset < 0 ? nextIndex(elements) + offset : offset
   const rest = isAssociative
     ? elements.slice(Math.max(0, from - 1))
     : elements.filter(([key]) => from >= 0 && Number(key) >= from)

@@ -39,6 +39,7 @@ export function* readReference(shell: ShellContext, reference: string): Task<str
   if (index === undefined) return yield* shell.getDynamic(name)
   const elements = shell.elements(name)
   const key = yield* resolveSubscript(shell, name, index)
+  // Unless the array is sparse, an element's position equals its key, which avoids a search.
   const candidate = isAssociative(shell, name) ? undefined : elements[Number(key)]
   return (candidate?.[0] === key ? candidate : elements.find(([elementKey]) => elementKey === key))?.[1]
 }

@@ -89,7 +89,9 @@ const expandReplacement = (
     return escaped === '&' || escaped === '\\' ? escaped : token
   })
 
-/** @param nth The 1-based index of the match to replace, or 0 to replace all matches. */
+const ALL_MATCHES = 0
+
+/** @param nth The 1-based index of the match to replace, or `ALL_MATCHES`. */
 function replaceMatches(
   text: string,
   pattern: string,
@@ -100,7 +102,7 @@ function replaceMatches(
   const regex = compileAwkPattern(pattern)
   let [result, from, matchCount, count] = ['', 0, 0, 0]
   let lastEnd = -1
-  while (from <= text.length && (nth === 0 || matchCount < nth)) {
+  while (from <= text.length && (nth === ALL_MATCHES || matchCount < nth)) {
     const match = regex.find(text, from)
     if (match === null) break
     const { start, end, groups } = match
@@ -111,7 +113,7 @@ function replaceMatches(
       continue
     }
     matchCount++
-    const shouldReplace = nth === 0 || matchCount === nth
+    const shouldReplace = nth === ALL_MATCHES || matchCount === nth
     if (shouldReplace) count++
     const matchText = text.slice(start, end)
     result = enforceLengthLimit(
@@ -189,11 +191,9 @@ const FUNCTIONS: Readonly<Record<string, BuiltIn>> = {
     if (separatorsArg !== undefined) {
       const seps = requireArray(runtime, separatorsArg, 'split')
       seps.clear()
-      for (const [i, match] of splitByPattern(
-        text,
-        compileAwkPattern(fieldSeparator === ' ' ? '[ \\t\\n]+' : fieldSeparator),
-      )[1].entries())
-        seps.set(String(i + 1), match)
+      const separatorPattern = compileAwkPattern(fieldSeparator === ' ' ? '[ \\t\\n]+' : fieldSeparator)
+      const [, separators] = splitByPattern(text, separatorPattern)
+      for (const [i, match] of separators.entries()) seps.set(String(i + 1), match)
     }
     return parts.length
   },
@@ -212,11 +212,11 @@ const FUNCTIONS: Readonly<Record<string, BuiltIn>> = {
     return match === null ? 0 : match.start + 1
   },
   sub: createSubBuiltIn(1),
-  gsub: createSubBuiltIn(0),
+  gsub: createSubBuiltIn(ALL_MATCHES),
   gensub(runtime, [pattern, replacement, how, target]) {
     const selector = runtime.evaluateString(how)
     const text = target === undefined ? runtime.record : runtime.evaluateString(target)
-    const nth = /^[gG]/.test(selector) ? 0 : Math.max(1, Number(selector) || 1)
+    const nth = /^[gG]/.test(selector) ? ALL_MATCHES : Math.max(1, Number(selector) || 1)
     return replaceMatches(
       text,
       runtime.evaluateRegexSource(pattern),

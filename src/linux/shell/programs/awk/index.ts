@@ -132,6 +132,7 @@ export const awk: LongProgram = function* (context) {
         exitCode = runAwkScript(call, results, () => {
           if (input === null) {
             needsInput = true
+            // This request names no command. It only aborts the script until the input has been read.
             throw new CommandRequest('', null, false)
           }
           return input
@@ -140,11 +141,12 @@ export const awk: LongProgram = function* (context) {
         if (!(error instanceof CommandRequest)) throw error
         if (!needsInput) commandRequest = error
       }
-      const fullOutput = [call.out, call.err] as const
-      call.out = fullOutput[0].slice(stdoutOffset)
-      call.err = fullOutput[1].slice(stderrOffset)
-      stdoutOffset = Math.max(stdoutOffset, fullOutput[0].length)
-      stderrOffset = Math.max(stderrOffset, fullOutput[1].length)
+      // Each replay repeats the earlier output, so only the new part is printed.
+      const { out, err } = call
+      call.out = out.slice(stdoutOffset)
+      call.err = err.slice(stderrOffset)
+      stdoutOffset = Math.max(stdoutOffset, out.length)
+      stderrOffset = Math.max(stderrOffset, err.length)
       return exitCode
     })
     if (needsInput) {

@@ -425,9 +425,8 @@ export class AwkInterpreter implements AwkRuntime {
     if (operator === '||') return Number(isTruthy(this.evaluate(left)) || isTruthy(this.evaluate(right)))
     if (operator === '~' || operator === '!~') {
       const text = this.evaluateString(left)
-      return Number(
-        (compileAwkPattern(this.evaluateRegexSource(right)).find(text) !== null) === (operator === '~'),
-      )
+      const isMatch = compileAwkPattern(this.evaluateRegexSource(right)).find(text) !== null
+      return Number(operator === '~' ? isMatch : !isMatch)
     }
     const [a, b] = [this.evaluate(left), this.evaluate(right)]
     const format = toText(this.getCell('CONVFMT').value)

@@ -407,9 +407,8 @@ export class AwkParser {
 
   private isAtOperandStart(): boolean {
     const { kind, text } = this.token
-    if (kind === 'string' || kind === 'number' || kind === 'call')
-      return !KEYWORDS.has(text) || kind === 'string'
-    if (kind === 'word') return !KEYWORDS.has(text)
+    if (kind === 'string') return true
+    if (kind === 'number' || kind === 'call' || kind === 'word') return !KEYWORDS.has(text)
     return kind === 'sign' && ['$', '(', '++', '--'].includes(text)
   }
 

@@ -116,7 +116,8 @@ const RULES: readonly Rule[] = [
       const unit = Object.hasOwn(UNITS, word) ? UNITS[word] : undefined
       if (unit === undefined) return undefined
       const amount = count === undefined ? 1 : (RELATIVE_COUNTS[count] ?? Number(count.replace(' ', '')))
-      state.offset[unit[0]] += amount * unit[1] * (ago === undefined ? 1 : -1)
+      const [field, size] = unit
+      state.offset[field] += amount * size * (ago === undefined ? 1 : -1)
       return true
     },
   ],
@@ -184,15 +185,15 @@ function toTimestamp(
   if (weekday !== null) {
     const [targetWeekday, modifier] = weekday
     // Day 0, 1970-01-01, was a Thursday, which is weekday 4.
-    const daysAhead = (targetWeekday - (((days + 4) % 7) + 7) + 14) % 7
+    const currentWeekday = (days + 4) % 7
+    const daysAhead = (targetWeekday - currentWeekday + 7) % 7
     days += daysAhead
     if (modifier > 0 && daysAhead === 0) days += 7
     else if (modifier < 0) days -= 7
   }
   const defaultsToMidnight = hasDate || weekday !== null
-  return fromUnixSeconds(
-    days * 86_400 + (time ?? (defaultsToMidnight ? 0 : currentSecondOfDay)) + offset.second - (zone ?? 0),
-  )
+  const timeOfDay = time ?? (defaultsToMidnight ? 0 : currentSecondOfDay)
+  return fromUnixSeconds(days * 86_400 + timeOfDay + offset.second - (zone ?? 0))
 }
 
 const fromUnixSeconds = (seconds: number): Micros => micros((seconds - VIRTUAL_EPOCH_SECONDS) * 1_000_000)

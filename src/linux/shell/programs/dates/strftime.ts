@@ -5,16 +5,21 @@ import { daysFromCivil } from '../../../encodings/time.ts'
 import type { DateParts } from './parts.ts'
 import { MONTHS, toDateParts, WEEKDAYS } from './parts.ts'
 
+const WEDNESDAY = 3
+const THURSDAY = 4
+
 const padZero = (value: number): string => String(value).padStart(2, '0')
 const padSpace = (value: number): string => String(value).padStart(2)
 
 /** Returns the ISO 8601 year and week. Week 1 contains the year's first Thursday. */
 function isoWeek({ year, dayOfYear, weekday }: DateParts): readonly [year: number, week: number] {
-  const week = Math.floor((dayOfYear - ((weekday + 6) % 7) + 10) / 7)
+  const daysSinceMonday = (weekday + 6) % 7
+  const week = Math.floor((dayOfYear - daysSinceMonday + 10) / 7)
   const weeksIn = (isoYear: number): number => {
-    const firstWeekday = (daysFromCivil(isoYear, 1, 1) + 4) % 7
+    // Day 0, 1970-01-01, was a Thursday.
+    const firstWeekday = (daysFromCivil(isoYear, 1, 1) + THURSDAY) % 7
     const isLeap = daysFromCivil(isoYear + 1, 1, 1) - daysFromCivil(isoYear, 1, 1) === 366
-    return firstWeekday === 4 || (isLeap && firstWeekday === 3) ? 53 : 52
+    return firstWeekday === THURSDAY || (isLeap && firstWeekday === WEDNESDAY) ? 53 : 52
   }
   if (week < 1) return [year - 1, weeksIn(year - 1)]
   return week > weeksIn(year) ? [year + 1, 1] : [year, week]

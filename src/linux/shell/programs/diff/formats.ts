@@ -9,7 +9,7 @@ export interface Comparison {
   readonly hunks: readonly Hunk[]
 }
 
-const DEFAULT_CONTEXT_LINES = 3
+export const DEFAULT_CONTEXT_LINES = 3
 
 /** Returns a unified diff (`-u`), or an empty string if the texts are equal. */
 export function unifiedDiff(names: readonly [string, string], left: string, right: string): string {
@@ -88,6 +88,7 @@ function padToColumn(from: number, to: number): string {
 
 /** The two-column format of `-y`. */
 export function formatSideBySide({ left, right, hunks }: Comparison, width: number): string {
+  // Half of `width + TAB_WIDTH + GUTTER_WIDTH`, rounded down. The last term adds 1 if both parts are odd.
   const unalignedColumn =
     Math.floor(width / 2) +
     Math.floor((TAB_WIDTH + GUTTER_WIDTH) / 2) +
@@ -102,7 +103,9 @@ export function formatSideBySide({ left, right, hunks }: Comparison, width: numb
       text += padToColumn(cursor, position) + marker
       cursor = position + 1
     }
-    return `${text}${rightLine === undefined ? '' : padToColumn(cursor, column) + rightLine.replace(NO_NEWLINE_MARKER, '').slice(0, halfWidth)}\n`
+    if (rightLine === undefined) return `${text}\n`
+    const rightText = rightLine.replace(NO_NEWLINE_MARKER, '').slice(0, halfWidth)
+    return `${text}${padToColumn(cursor, column)}${rightText}\n`
   }
   let [result, i, j] = ['', 0, 0]
   for (const hunk of [

@@ -4,7 +4,7 @@ import type { Options } from '../../options.ts'
 import { parseOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'
 import type { Comparison } from './formats.ts'
-import { formatNormal, formatSideBySide, formatUnified } from './formats.ts'
+import { DEFAULT_CONTEXT_LINES, formatNormal, formatSideBySide, formatUnified } from './formats.ts'
 import { computeHunks, splitDiffLines } from './lines.ts'
 
 const LONG_OPTIONS = {
@@ -58,7 +58,7 @@ function diffFiles(call: Call, first: string, second: string, options: Options, 
   } else if (options.has('y')) call.out += formatSideBySide(comparison, Number(options.get('W') ?? 130))
   else if (!isSame) {
     const [leftLabel = first, rightLabel = second] = options.all('L')
-    const context = options.has('U') ? Number(options.get('U')) : 3
+    const context = options.has('U') ? Number(options.get('U')) : DEFAULT_CONTEXT_LINES
     call.out += title
     call.out +=
       options.has('u') || options.has('U')

@@ -69,18 +69,17 @@ export function computeHunks(
         leftMiddle[i] === rightMiddle[j]
           ? lcsAt(i + 1, j + 1) + 1
           : Math.max(lcsAt(i + 1, j), lcsAt(i, j + 1))
+  const isCommonLine = (i: number, j: number): boolean =>
+    i < leftMiddle.length && j < rightMiddle.length && leftMiddle[i] === rightMiddle[j]
   const hunks: Hunk[] = []
   for (let i = 0, j = 0; i < leftMiddle.length || j < rightMiddle.length; ) {
-    if (i < leftMiddle.length && j < rightMiddle.length && leftMiddle[i] === rightMiddle[j]) {
+    if (isCommonLine(i, j)) {
       i++
       j++
       continue
     }
     const [leftStart, rightStart] = [i, j]
-    while (
-      (i < leftMiddle.length || j < rightMiddle.length) &&
-      !(i < leftMiddle.length && j < rightMiddle.length && leftMiddle[i] === rightMiddle[j])
-    ) {
+    while ((i < leftMiddle.length || j < rightMiddle.length) && !isCommonLine(i, j)) {
       if (j >= rightMiddle.length || (i < leftMiddle.length && lcsAt(i + 1, j) >= lcsAt(i, j + 1))) i++
       else j++
     }

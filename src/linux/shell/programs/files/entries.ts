@@ -2,8 +2,12 @@
 import { textToBytes } from '../../../encodings/byte-text.ts'
 import { lookUpGroupName, lookUpUserName } from '../../../files/accounts.ts'
 import type { FileEntry } from '../../../files/files.ts'
+import { SETGID, SETUID, STICKY } from '../../../files/identity.ts'
 import type { Call } from '../../program.ts'
 import { ELF_MAGIC } from '../../program.ts'
+
+/** Keeps a floating-point error from changing the result of rounding. */
+const EPSILON = 1e-9
 
 /** The size reported for every executable binary, whose contents are only a placeholder. */
 const MACHINE_CODE_BYTES = 1_131_168
@@ -34,7 +38,7 @@ export function formatMode(entry: FileEntry): string {
     if ((mode & special) === 0) return permissions
     return permissions.slice(0, 2) + (permissions.endsWith('x') ? letter : letter.toUpperCase())
   }
-  return kind + formatTriplet(6, 0o4000, 's') + formatTriplet(3, 0o2000, 's') + formatTriplet(0, 0o1000, 't')
+  return kind + formatTriplet(6, SETUID, 's') + formatTriplet(3, SETGID, 's') + formatTriplet(0, STICKY, 't')
 }
 
 export const idsOf = (entry: FileEntry): readonly [uid: number, gid: number] =>
@@ -52,7 +56,7 @@ export function formatHumanSize(bytes: number, base = 1024): string {
   for (; amount >= base && unit < 5; unit++) amount /= base
   if (unit === 0) return String(bytes)
   const rounded =
-    amount < 10 ? (Math.ceil(amount * 10 - 1e-9) / 10).toFixed(1) : String(Math.ceil(amount - 1e-9))
+    amount < 10 ? (Math.ceil(amount * 10 - EPSILON) / 10).toFixed(1) : String(Math.ceil(amount - EPSILON))
   return `${rounded}${' KMGTP'.charAt(unit)}`
 }
 

@@ -36,10 +36,12 @@ const readlinkOrRealpath: Program = (call) => {
 }
 
 function relativePath(from: string, to: string): string {
-  const [a, b] = [from, to].map((path) => path.split('/').filter((part) => part !== ''))
+  const fromParts = from.split('/').filter((part) => part !== '')
+  const toParts = to.split('/').filter((part) => part !== '')
   let commonLength = 0
-  while (a?.[commonLength] !== undefined && a[commonLength] === b?.[commonLength]) commonLength++
-  return [...(a ?? []).slice(commonLength).map(() => '..'), ...(b ?? []).slice(commonLength)].join('/') || '.'
+  while (commonLength < fromParts.length && fromParts[commonLength] === toParts[commonLength]) commonLength++
+  const parentSteps = fromParts.slice(commonLength).map(() => '..')
+  return [...parentSteps, ...toParts.slice(commonLength)].join('/') || '.'
 }
 
 const cmp: Program = (call) => {
@@ -53,7 +55,9 @@ const cmp: Program = (call) => {
   while (offset < a.length && offset < b.length && a[offset] === b[offset]) offset++
   const line = a.slice(0, offset).split('\n').length
   if (offset === a.length || offset === b.length) {
-    call.err += `cmp: EOF on ${offset === a.length ? first : second} after byte ${offset}, ${a[offset - 1] === '\n' ? `line ${line - 1}` : `in line ${line}`}\n`
+    const shorterFile = offset === a.length ? first : second
+    const lineText = a[offset - 1] === '\n' ? `line ${line - 1}` : `in line ${line}`
+    call.err += `cmp: EOF on ${shorterFile} after byte ${offset}, ${lineText}\n`
     return 1
   }
   call.out = `${first} ${second} differ: ${call.isBusybox ? 'char' : 'byte'} ${offset + 1}, line ${line}\n`

@@ -166,6 +166,9 @@ export const ls: Program = (call) => {
   return exitCode
 }
 
+/** `S_IFREG`, `S_IFDIR` and `S_IFLNK` of `st_mode`. */
+const FILE_TYPE_BITS = { file: 0o100000, directory: 0o040000, link: 0o120000, gone: 0 }
+
 export const stat: Program = (call) => {
   const options = parseOptions(call.args, 'c:fLt', { format: 'c', printf: 'P', dereference: 'L' }, 'P:')
   if (options.error !== '') return call.usageError(options.error)
@@ -219,9 +222,7 @@ export const stat: Program = (call) => {
       W: epoch,
       '%': '%',
       N: entry.kind === 'link' ? `'${name}' -> '${entry.target}'` : `'${name}'`,
-      f: (
-        modeOf(entry) + { file: 0o100000, directory: 0o040000, link: 0o120000, gone: 0 }[entry.kind]
-      ).toString(16),
+      f: (modeOf(entry) + FILE_TYPE_BITS[entry.kind]).toString(16),
     }
     const expand = (format: string): string =>
       format.replace(/%([a-zA-Z%])/g, (directive: string, letter: string) => fields[letter] ?? directive)

@@ -2,11 +2,13 @@
 import { readGroups, readUsers } from '../../../files/accounts.ts'
 import type { FileEntry } from '../../../files/files.ts'
 import { FileError, joinPath } from '../../../files/files.ts'
+import { SETGID, SETUID, STICKY } from '../../../files/identity.ts'
 import { parseOptions } from '../../options.ts'
 import type { Call, Program } from '../../program.ts'
 import { tryFileOperation } from '../../program.ts'
 
 const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 }
+const SET_ID_BITS: Readonly<Record<string, number>> = { u: SETUID, g: SETGID }
 /** The bits that a symbolic mode omits if it names no user class, as in `+w`. */
 const UMASK = 0o022
 
@@ -21,7 +23,7 @@ export function applyModeChange(mode: number, change: string, isDirectory = fals
     for (const [, operator = '', permissions = ''] of rest.matchAll(/([-+=])([ugo]|[rwxXst]*)/g)) {
       for (const userClass of userClasses)
         result = applyClause(result, userClass, operator, permissions, who === '', isDirectory)
-      if (permissions.includes('t')) result = operator === '-' ? result & ~0o1000 : result | 0o1000
+      if (permissions.includes('t')) result = operator === '-' ? result & ~STICKY : result | STICKY
     }
   }
   return result
@@ -43,9 +45,10 @@ function applyClause(
     0,
   )
   const bits = ((copiedBits ?? explicitBits) << shift) & (isMasked ? ~UMASK : ~0)
-  const special = permissions.includes('s') ? ({ u: 0o4000, g: 0o2000 }[who] ?? 0) : 0
+  const special = permissions.includes('s') ? (SET_ID_BITS[who] ?? 0) : 0
   if (operator === '-') return mode & ~(bits | special)
-  const baseMode = operator === '=' ? mode & ~((7 << shift) | ({ u: 0o4000, g: 0o2000 }[who] ?? 0)) : mode
+  const userClassMask = (7 << shift) | (SET_ID_BITS[who] ?? 0)
+  const baseMode = operator === '=' ? mode & ~userClassMask : mode
   return baseMode | bits | special
 }
 

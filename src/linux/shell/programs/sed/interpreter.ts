@@ -142,7 +142,7 @@ export class SedInterpreter {
         return instruction.target
       case 't':
       case 'T': {
-        const isTaken = this.hasReplaced === (instruction.letter === 't')
+        const isTaken = instruction.letter === 't' ? this.hasReplaced : !this.hasReplaced
         this.hasReplaced = false
         return isTaken ? instruction.target : undefined
       }
@@ -272,6 +272,7 @@ export class SedInterpreter {
       // If the range's end was skipped over, the current line is outside the range.
       return end === Infinity || line <= end
     }
+    // Unlike `1,/re/`, the range `0,/re/` can end on the first line.
     const startsAtZero = from.kind === 'line' && from.number === 0
     if (!(startsAtZero ? line === 1 : this.matchesAddress(from))) return false
     const last = this.getRangeEnd(to, line)

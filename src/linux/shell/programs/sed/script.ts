@@ -113,6 +113,7 @@ export class SedParser {
       else instructions.push({ instruction: { ...range, ...this.parseInstruction(letter) } as Instruction })
     }
     if (openBlocks.length > 0) {
+      // The error message reports this offset, which is 0 in GNU sed.
       this.offset = 0
       throw new SedError("unmatched `{'")
     }

@@ -158,6 +158,7 @@ class Calculator {
     const start = { text: this.text, token: this.token, kind: this.kind }
     while (this.parseCondition() && !this.isSkipping) {
       this.runStatement()
+      // There is no syntax tree, so each iteration rewinds the tokenizer to the condition.
       Object.assign(this, start)
     }
     this.runOrSkip(false)

@@ -5,6 +5,10 @@ import { parseOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'
 import { linesOf } from './lines.ts'
 
+const BYTES_PER_ROW = 16
+/** The digits of the largest unsigned value, indexed by its size in bytes (1, 2 or 4). */
+const DECIMAL_WIDTHS = [0, 3, 5, 0, 10]
+
 const ESCAPES: Readonly<Record<number, string>> = {
   0: '\\0',
   7: '\\a',
@@ -24,9 +28,9 @@ function formatUnit(kind: string, size: number, value: number): string {
       ESCAPES[value] ??
       (value >= 32 && value < 127 ? String.fromCharCode(value) : value.toString(8).padStart(3, '0'))
     ).padStart(3)
-  const base = kind === 'x' ? 16 : kind === 'o' ? 8 : 10
-  const width = kind === 'x' ? size * 2 : kind === 'o' ? Math.ceil((size * 8) / 3) : [0, 3, 5, 0, 10][size]
-  return value.toString(base).padStart(width ?? 3, kind === 'x' || kind === 'o' ? '0' : ' ')
+  if (kind === 'x') return value.toString(16).padStart(size * 2, '0')
+  if (kind === 'o') return value.toString(8).padStart(Math.ceil((size * 8) / 3), '0')
+  return String(value).padStart(DECIMAL_WIDTHS[size] ?? 3)
 }
 
 const od: Program = (call) => {
@@ -63,10 +67,10 @@ const od: Program = (call) => {
   }
   let previousRow = ''
   let isRepeating = false
-  for (let offset = 0; offset < bytes.length; offset += 16) {
-    const row = bytes.slice(offset, offset + 16)
+  for (let offset = 0; offset < bytes.length; offset += BYTES_PER_ROW) {
+    const row = bytes.slice(offset, offset + BYTES_PER_ROW)
     const key = row.join(' ')
-    if (key === previousRow && row.length === 16 && !options.has('v')) {
+    if (key === previousRow && row.length === BYTES_PER_ROW && !options.has('v')) {
       if (!isRepeating) call.out += '*\n'
       isRepeating = true
       continue
@@ -81,7 +85,7 @@ const od: Program = (call) => {
         units.push(` ${formatUnit(kind, size, value)}`)
       }
       const text = units.join('')
-      const fullRowWidth = (text.length / units.length) * (16 / size)
+      const fullRowWidth = (text.length / units.length) * (BYTES_PER_ROW / size)
       const end =
         z === '' ? '' : `${' '.repeat(fullRowWidth - text.length)}  >${[...row].map(toPrintable).join('')}<`
       call.out += `${i === 0 ? formatAddress(offset + skipBytes) : ' '.repeat(formatAddress(0).length)}${text}${end}\n`
@@ -128,8 +132,8 @@ const hexdump: Program = (call) => {
   if (text === null) return 1
   const bytes = textToBytes(text).slice(0, Number(options.get('n') ?? Infinity))
   const width = options.has('C') ? 8 : 7
-  for (let offset = 0; offset < bytes.length; offset += 16) {
-    const row = bytes.slice(offset, offset + 16)
+  for (let offset = 0; offset < bytes.length; offset += BYTES_PER_ROW) {
+    const row = bytes.slice(offset, offset + BYTES_PER_ROW)
     const address = offset.toString(16).padStart(width, '0')
     if (options.has('C')) {
       const pairs = [...row]

@@ -5,6 +5,9 @@ import type { Program } from '../../program.ts'
 import { interpretEscapes } from '../escapes.ts'
 import { joinLines, linesOf, parseRangeList, transformLines } from './lines.ts'
 
+const TAB_WIDTH = 8
+const TERMINAL_WIDTH = 80
+
 const cut: Program = (call) => {
   const options = parseOptions(
     call.args,
@@ -95,7 +98,9 @@ const comm: Program = (call) => {
     const order = left === undefined ? 1 : right === undefined ? -1 : compareBytewise(left, right)
     if (order <= 0) i++
     if (order >= 0) j++
-    add(order === 0 ? '3' : order < 0 ? '1' : '2', (order > 0 ? right : left) ?? '')
+    if (order < 0) add('1', left ?? '')
+    else if (order > 0) add('2', right ?? '')
+    else add('3', left ?? '')
   }
   return 0
 }
@@ -164,12 +169,15 @@ const column: Program = (call) => {
   const texts = call.readInputs(options.operands)
   const lines = texts.flatMap((text) => linesOf(text ?? '')).filter((line) => line.trim() !== '')
   if (!options.has('t')) {
-    const width = Math.ceil((Math.max(0, ...lines.map((line) => line.length)) + 1) / 8) * 8
-    const count = Math.max(1, Math.floor(80 / Math.max(1, width)))
+    const maxLength = Math.max(0, ...lines.map((line) => line.length))
+    const width = Math.ceil((maxLength + 1) / TAB_WIDTH) * TAB_WIDTH
+    const count = Math.max(1, Math.floor(TERMINAL_WIDTH / Math.max(1, width)))
     const height = Math.ceil(lines.length / count)
+    const padCell = (text: string): string => text + '\t'.repeat(Math.ceil((width - text.length) / TAB_WIDTH))
     for (let i = 0; i < height; i++) {
       const row = lines.filter((_line, index) => index % height === i)
-      call.out += `${row.map((text, index) => (index < row.length - 1 ? text + '\t'.repeat(Math.ceil((width - text.length) / 8)) : text)).join('')}\n`
+      const cells = row.map((text, index) => (index < row.length - 1 ? padCell(text) : text))
+      call.out += `${cells.join('')}\n`
     }
     return 0
   }

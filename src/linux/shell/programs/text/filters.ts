@@ -87,7 +87,7 @@ const tr: Program = (call) => {
   const isInSet1 = (character: string): boolean => indexByCharacter.has(character) !== isComplement
   const last = set2.at(-1) ?? ''
   const isTranslating = to !== undefined && !isDeleting
-  const squeezed = new Set(to === undefined || (!isDeleting && !isTranslating) ? set1 : set2)
+  const squeezed = new Set(set2)
   const isSqueezed = (character: string): boolean =>
     isSqueezing && (to === undefined ? isInSet1(character) : squeezed.has(character))
   const parts: string[] = []
@@ -130,11 +130,10 @@ const uniq: Program = (call) => {
       if (last?.[0] !== undefined && comparisonKey(last[0]) === comparisonKey(line)) last.push(line)
       else groups.push([line])
     }
+    const printsUnique = !options.has('d') && !options.has('D')
+    const printsRepeated = !options.has('u')
     return groups
-      .filter(
-        ({ length }) =>
-          !((options.has('d') || options.has('D')) && length === 1) && (!options.has('u') || length === 1),
-      )
+      .filter(({ length }) => (length === 1 ? printsUnique : printsRepeated))
       .flatMap((group) => {
         if (options.has('D')) return group
         const [line = ''] = group

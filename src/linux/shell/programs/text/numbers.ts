@@ -7,6 +7,9 @@ import type { Program } from '../../program.ts'
 import { expandFormat, formatNumberDirective } from '../printf-format.ts'
 import { linesOf } from './lines.ts'
 
+/** Keeps a floating-point error from changing the result of rounding. */
+const EPSILON = 1e-9
+
 const wc: Program = (call) => {
   const options = parseOptions(call.args, 'lwcmL', {
     lines: 'l',
@@ -67,7 +70,7 @@ const seq: Program = (call) => {
   const [from, increment, to] = [Number(first), Number(step), Number(last)]
   if (increment === 0) return call.usageError(`invalid Zero increment value: ${call.quote(step)}`)
   const digits = Math.max(...[first, step].map((arg) => (arg.split('.')[1] ?? '').length))
-  const count = Math.floor((to - from) / increment + 1e-9)
+  const count = Math.floor((to - from) / increment + EPSILON)
   if (count > MAX_NUMBERS) return call.fail(`out of memory: at most ${MAX_NUMBERS} numbers here`)
   const formatValue = (value: number): string => value.toFixed(digits)
   const format = options.get('f')
@@ -89,11 +92,13 @@ const seq: Program = (call) => {
 
 class ExprError extends Error {}
 
+const COMPARISONS = ['<', '<=', '=', '==', '!=', '>=', '>']
+
 /** The operators of `expr`, from lowest to highest precedence. */
 const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [
   ['|'],
   ['&'],
-  ['<', '<=', '=', '==', '!=', '>=', '>'],
+  COMPARISONS,
   ['+', '-'],
   ['*', '/', '%'],
   [':'],
@@ -172,7 +177,7 @@ class ExprParser {
       return String(match === null ? 0 : match.end)
     }
     const areNumbers = [left, right].every((text) => /^-?\d+$/.test(text))
-    if (PRECEDENCE_LEVELS[2]?.includes(operator) === true) {
+    if (COMPARISONS.includes(operator)) {
       const order = areNumbers ? Number(BigInt(left) - BigInt(right)) : compareBytewise(left, right)
       const results: Readonly<Record<string, boolean>> = {
         '<': order < 0,
@@ -230,8 +235,8 @@ const numfmt: Program = (call) => {
     // Round up, keeping one decimal for values below ten.
     let rounded: string
     if (scale === 0) rounded = String(value)
-    else if (value < 10) rounded = (Math.ceil(value * 10 - 1e-9) / 10).toFixed(1)
-    else rounded = String(Math.ceil(value - 1e-9))
+    else if (value < 10) rounded = (Math.ceil(value * 10 - EPSILON) / 10).toFixed(1)
+    else rounded = String(Math.ceil(value - EPSILON))
     return rounded + (SCALES[scale] ?? '') + (to === 'iec-i' && scale > 0 ? 'i' : '') + suffix
   }
   const operands = options.operands.length > 0 ? options.operands : linesOf(call.stdin)

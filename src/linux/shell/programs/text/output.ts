@@ -17,7 +17,8 @@ const echo: Program = (call) => {
   const text = operands.join(' ')
   const interpretsEscapes = isDash || options.lastIndexOf('e') > options.lastIndexOf('E')
   const omitsNewline = options.includes('n') || (interpretsEscapes && stopsOutput(text))
-  call.out = `${interpretsEscapes ? interpretEscapes(text, isDash ? 'argument' : 'echo') : text}${omitsNewline ? '' : '\n'}`
+  const outputText = interpretsEscapes ? interpretEscapes(text, isDash ? 'argument' : 'echo') : text
+  call.out = `${outputText}${omitsNewline ? '' : '\n'}`
   return 0
 }
 

@@ -171,6 +171,7 @@ export const sort: Program = (call) => {
   const skipsLastResort = options.has('s') || options.has('u')
   const compare: Compare = (a, b) => byKeys(a, b) || (skipsLastResort ? 0 : lastResort(a, b))
   if (options.has('c') || options.has('C')) {
+    // With `-u`, equal neighbors also count as out of order.
     const disorderIndex = lines.findIndex(
       (line, i) => i > 0 && compare(lines[i - 1] ?? '', line) > (options.has('u') ? -1 : 0),
     )
