@@ -200,10 +200,12 @@ interface ObjectWithConditions {
 function recordReadiness({ event }: WatchMessage, readyNodes: Set<string>, readyPods: Set<string>): void {
   const { kind, metadata, status } = event.object as ObjectWithConditions
   if (kind !== 'Pod' && kind !== 'Node') return
-  const ready =
-    status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ===
-    true
-  if (ready && metadata?.name !== undefined) (kind === 'Node' ? readyNodes : readyPods).add(metadata.name)
+  const isReady = status?.conditions?.some(
+    (condition) => condition.type === 'Ready' && condition.status === 'True',
+  )
+  if (!isReady || metadata?.name === undefined) return
+  const readyNames = kind === 'Node' ? readyNodes : readyPods
+  readyNames.add(metadata.name)
 }
 
 /** Builds a manifest of Deployments, dividing the Pods among them as evenly as possible. */

@@ -1,6 +1,6 @@
 // `vitrine bench` measures the cost of the simulation. The results are medians of several runs in one
 // process. The first run is also reported separately, because it includes JIT compilation.
-import { apiQpsFor, LARGE_CLUSTER_NODES } from '../../session/scale.ts'
+import { LARGE_CLUSTER_NODES } from '../../session/scale.ts'
 import type { BenchFailure, BenchLoad, BenchRun, SteadyStateResult } from './bench-cluster.ts'
 import { median, runLoad } from './bench-cluster.ts'
 import type { Command } from './command.ts'
@@ -112,7 +112,7 @@ const defaultDeploymentCount = (pods: number): number =>
   pods > MAX_PODS_IN_SINGLE_DEPLOYMENT ? Math.ceil(pods / PODS_PER_SPLIT_DEPLOYMENT) : 1
 
 const defaultQps = (nodes: number): number | undefined =>
-  apiQpsFor(nodes).apiQps === undefined ? undefined : LARGE_CLUSTER_QPS
+  nodes > LARGE_CLUSTER_NODES ? LARGE_CLUSTER_QPS : undefined
 
 function measure(load: BenchLoad, runCount: number, terminal: Terminal): Measurement | BenchFailure {
   const runs: BenchRun[] = []

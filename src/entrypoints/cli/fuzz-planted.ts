@@ -45,16 +45,14 @@ export async function searchForPlantedBugs(
   }
   terminal.progress('')
   const missedBugs = results.filter(({ found, seeds, bound }) => !found || seeds > bound)
-  if (options.json) terminal.print(JSON.stringify({ planted: results }))
-  else
-    terminal.print(
-      `${results.filter(({ found }) => found).length} of ${results.length} planted bugs found${
-        missedBugs.length === 0
-          ? ''
-          : `; not found within their seed limit: ${missedBugs.map(({ name }) => name).join(', ')}`
-      }`,
-    )
+  terminal.print(options.json ? JSON.stringify({ planted: results }) : formatSummary(results, missedBugs))
   return missedBugs.length === 0 ? 0 : 1
+}
+
+function formatSummary(results: readonly BugSearchResult[], missedBugs: readonly BugSearchResult[]): string {
+  const summary = `${results.filter(({ found }) => found).length} of ${results.length} planted bugs found`
+  if (missedBugs.length === 0) return summary
+  return `${summary}; not found within their seed limit: ${missedBugs.map(({ name }) => name).join(', ')}`
 }
 
 async function searchForBug(

@@ -16,6 +16,9 @@ import { readNamedFile } from '../user-files/user-files.ts'
 import type { Command } from './command.ts'
 import { readArguments, readInteger, UsageError } from './command.ts'
 
+/** A longer argument is assumed to be a link. */
+const MAX_PATH_LENGTH = 1_000
+/** Captures the payload of a share link, with or without the URL before its `#`. */
 const LINK_PATTERN = /^(?:[^\s#]*#)?(~?[\w-]{24,})\s*$/
 
 export const open: Command = {
@@ -68,7 +71,7 @@ Exit codes:
 
 /** Validates the input before serving it, so that errors appear in the terminal. */
 function readPageContent(input: string): PageContent {
-  const isFile = input.length < 1_000 && existsSync(input)
+  const isFile = input.length < MAX_PATH_LENGTH && existsSync(input)
   try {
     const text = isFile ? readNamedFile(input) : input
     const [, link] = LINK_PATTERN.exec(text) ?? []
@@ -84,7 +87,8 @@ function readPageContent(input: string): PageContent {
     return { file: text }
   } catch (error) {
     const isInvalidInput = error instanceof CommandError || error instanceof ScenarioError
-    if (!isInvalidInput && !(error instanceof Error && 'code' in error)) throw error
+    const isSystemError = error instanceof Error && 'code' in error
+    if (!isInvalidInput && !isSystemError) throw error
     throw new UsageError(`${isFile ? `${input}: ` : ''}${error.message}`)
   }
 }

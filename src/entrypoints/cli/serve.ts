@@ -13,6 +13,7 @@ import type { Command } from './command.ts'
 import { readArguments, readInteger, UsageError } from './command.ts'
 import { isForeignFile, removeTemporaryKubeconfig, writeKubeconfig } from './kubeconfig.ts'
 import { MACHINE_FLAGS, MACHINES_HELP, readMachines } from './machine-flags.ts'
+import { MAX_SEED } from './scenario-argument.ts'
 import type { Terminal } from './terminal.ts'
 
 const MAX_SPEED = 10_000
@@ -94,7 +95,7 @@ Exit codes:
         `--kubeconfig ${kubeconfig}: refusing to overwrite a file that Vitrine did not write`,
       )
     const nodes = readIntegerOption('nodes', 1, LIMITS.nodes)
-    const seed = readIntegerOption('seed', 0, 4_294_967_295)
+    const seed = readIntegerOption('seed', 0, MAX_SEED)
     const etcd = ETCD_SIZES.find((size) => String(size) === values.etcd)
     if (values.etcd !== undefined && etcd === undefined)
       throw new UsageError(`--etcd ${values.etcd}: expected one of ${ETCD_SIZES.join(', ')}`)

@@ -103,8 +103,9 @@ const escapeHtml = (text: string): string =>
   text.replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`)
 
 function renderCodeFence(language: string, text: string): string {
-  const longestBacktickRun = (text.match(/`+/g) ?? []).reduce((max, { length }) => Math.max(max, length), 2)
-  const fence = '`'.repeat(longestBacktickRun + 1)
+  // A fence needs at least three backticks, and more than any run of backticks inside it.
+  const fenceLength = (text.match(/`+/g) ?? []).reduce((max, { length }) => Math.max(max, length + 1), 3)
+  const fence = '`'.repeat(fenceLength)
   return [fence + language, ...toEscapedLines(text), fence].join('\n')
 }
 

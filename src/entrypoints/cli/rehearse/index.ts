@@ -30,6 +30,7 @@ const WORKLOADS_PER_THREAD = 16
 const DEFAULT_MAX_THREADS = 4
 const MAX_PRINTED_ERRORS = 20
 const MAX_ERROR_LENGTH = 600
+const HELM_TEMPLATE_ACTION = /\{\{-? *(?:\.Values|\.Release|include) ?/
 /** The approximate number of progress lines to print when stderr is not a TTY. */
 const PROGRESS_LOG_LINES = 5
 /** The error codes that indicate a failure in Vitrine rather than invalid input. */
@@ -110,10 +111,8 @@ async function runRehearseCommand(args: readonly string[], terminal: Terminal): 
     if (patchFolder !== null)
       for (const path of writePatches(patchFolder, findings)) terminal.printError(`Wrote ${path}`)
     if (format === 'json') terminal.print(JSON.stringify(buildRehearsalSummary(report, findings)))
-    else
-      terminal.print(
-        (format === 'text' ? formatTextReport : formatMarkdownReport)(report, findings, passCriteria),
-      )
+    else if (format === 'text') terminal.print(formatTextReport(report, findings, passCriteria))
+    else terminal.print(formatMarkdownReport(report, findings, passCriteria))
     for (const line of describeUnusedIgnoreRules(passCriteria, report)) terminal.printError(line)
     terminal.printError(`\n${formatVerdict(report, passCriteria)}.`)
     return passesGate(passCriteria, report) ? 0 : 1
@@ -135,7 +134,8 @@ async function waitForReport(run: RehearsalRun, terminal: Terminal): Promise<Reh
   const unsubscribe = run.subscribe(() => {
     const { state, loaded, runningReleaseErrors, planned, rehearsals } = run.report
     if (state !== 'preparing' && state !== 'playing') return
-    if ((loaded?.mistakes.length ?? 0) + runningReleaseErrors.length > 0) return run.cancel()
+    const errorCount = (loaded?.mistakes.length ?? 0) + runningReleaseErrors.length
+    if (errorCount > 0) return run.cancel()
     if (planned.length === 0) return
     const step = Math.floor((PROGRESS_LOG_LINES * rehearsals.length) / planned.length)
     terminal.progress(`Finished ${rehearsals.length} of ${planned.length} runs`, step > lastLoggedStep)
@@ -155,13 +155,13 @@ function reportInputErrors(
   const visibleErrors = errors.slice(0, MAX_PRINTED_ERRORS)
   const lines = visibleErrors.map(({ file, line, subject, text }) => {
     const location = `${paths.get(file) ?? file}${line === null ? '' : `:${line}`}`
-    const message = [subject ?? [], text.en.replace(/\s*\n\s*/g, ' ')].flat().join(': ')
+    const singleLineText = text.en.replace(/\s*\n\s*/g, ' ')
+    const message = subject === null ? singleLineText : `${subject}: ${singleLineText}`
     return `${location}: ${message.length > MAX_ERROR_LENGTH ? `${message.slice(0, MAX_ERROR_LENGTH)}…` : message}`
   })
   const hasChart = Object.keys(files).some((name) => name.endsWith('Chart.yaml'))
   const isTemplate =
-    !hasChart &&
-    visibleErrors.some(({ file }) => /\{\{-? *(?:\.Values|\.Release|include) ?/.test(String(files[file])))
+    !hasChart && visibleErrors.some(({ file }) => HELM_TEMPLATE_ACTION.test(String(files[file])))
   const count = `${errors.length} error${errors.length === 1 ? '' : 's'}`
   for (const line of lines) terminal.printError(escapeControlCharacters(line))
   if (isTemplate)

@@ -74,8 +74,9 @@ export async function readPaths(inputPaths: readonly string[]): Promise<InputFil
   for (const path of new Set(inputPaths)) {
     // The loader recognizes a manifest among other files by its extension.
     const streamName = `stream-${listing.size}.yaml`
+    const isPipeOrDevice = !regularPaths.includes(path)
     if (path === '-') add('stdin', streamName, await readStdin())
-    else if (!regularPaths.includes(path)) add(path, streamName, userFiles.read(path, MAX_BYTES))
+    else if (isPipeOrDevice) add(path, streamName, userFiles.read(path, MAX_BYTES))
     else {
       const name = toRelativeName(regularPaths, path)
       if (statPath(path)?.isFile()) add(path, name)

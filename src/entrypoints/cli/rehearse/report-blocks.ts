@@ -102,10 +102,9 @@ function buildOutcomeTable({ rehearsals }: RehearsalReport): Block {
     const byOutcome = groupBy(targets, (runs) => worstOutcome(runs.map(({ outcome }) => outcome)))
     return OUTCOMES.toReversed().flatMap((outcome) => {
       const matchingTargets = byOutcome.get(outcome) ?? []
-      const [runs, names] = [
-        matchingTargets.flat(),
-        matchingTargets.map(([first]) => shortName(first?.target ?? '')),
-      ]
+      if (matchingTargets.length === 0) return []
+      const runs = matchingTargets.flat()
+      const names = matchingTargets.map(([first]) => shortName(first?.target ?? ''))
       const matchingRuns = runs.filter((rehearsal) => rehearsal.outcome === outcome)
       const frequencySuffix =
         matchingRuns.length === runs.length ? '' : ` in ${matchingRuns.length} of ${runs.length}`
@@ -113,9 +112,7 @@ function buildOutcomeTable({ rehearsals }: RehearsalReport): Block {
         matchingTargets.length === targets.length && matchingTargets.length > 1
           ? `all ${matchingTargets.length}`
           : formatNames(names, 1)
-      return matchingTargets.length === 0
-        ? []
-        : [[kind, targetLabel, outcome + frequencySuffix, describeWorstImpact(matchingRuns)]]
+      return [[kind, targetLabel, outcome + frequencySuffix, describeWorstImpact(matchingRuns)]]
     })
   })
   return { type: 'table', rows: [['Rehearsal', 'Target', 'Outcome', 'What happened'], ...rows] }
@@ -135,12 +132,8 @@ function buildFixBlocks(
   const { title, text, cost, remainingIssues, changes, subjects } = fix
   const firstSubjectChanges = changes.filter(({ subject }) => subject === changes[0]?.subject)
   const hiddenSubjectCount = subjects.length - (showsPatch ? 1 : 0)
-  const items = [
-    ...(isIncluded('evidence')
-      ? [text.en, ...(remainingIssues === null ? [] : [`Remaining risk: ${remainingIssues.en}`])]
-      : []),
-    `Trade-off: ${cost.en}`,
-  ]
+  const evidence = remainingIssues === null ? [text.en] : [text.en, `Remaining risk: ${remainingIssues.en}`]
+  const items = [...(isIncluded('evidence') ? evidence : []), `Trade-off: ${cost.en}`]
   const patchesHint =
     hiddenSubjectCount === 0 ? '' : ` (\`--patches\` writes it for ${pluralize(subjects.length, 'workload')})`
   const patch: Block = {
@@ -193,13 +186,11 @@ const section = (text: string, items: readonly string[]): readonly Block[] =>
       ]
 
 function buildUnknownItems({ unknown }: RehearsalReport, isIncluded: SectionFilter): readonly string[] {
-  const items = [...groupBy(unknown, ({ why }) => why.en)].map(
-    ([why, entries]) =>
-      `${formatNames(
-        entries.map(({ subject }) => subject),
-        MAX_NAMES_IN_CELL + 1,
-      )}: ${why}`,
-  )
+  const items = [...groupBy(unknown, ({ why }) => why.en)].map(([why, entries]) => {
+    const subjects = entries.map(({ subject }) => subject)
+    return `${formatNames(subjects, MAX_NAMES_IN_CELL + 1)}: ${why}`
+  })
+  // Replacing a single reason with a count would not shorten the list.
   if (isIncluded('late unknowns') || items.length <= MAX_BRIEF_UNKNOWNS + 1) return items
   return [...items.slice(0, MAX_BRIEF_UNKNOWNS), `${items.length - MAX_BRIEF_UNKNOWNS} more reasons`]
 }
@@ -279,10 +270,11 @@ export const formatMarkdownReport: ReportFormatter = (report, findings, passCrit
  */
 export const formatTextReport: ReportFormatter = (report, findings, passCriteria) => {
   const fullText = renderText(buildReportBlocks(report, findings, passCriteria, OPTIONAL_SECTIONS))
-  const shortenedTexts = OPTIONAL_SECTIONS.map(
-    (_section, index) =>
-      `${renderText(buildReportBlocks(report, findings, passCriteria, OPTIONAL_SECTIONS.slice(index + 1)))}\n\n${SHORTENED_NOTICE}`,
-  )
+  const shortenedTexts = OPTIONAL_SECTIONS.map((_section, index) => {
+    const remainingSections = OPTIONAL_SECTIONS.slice(index + 1)
+    const blocks = buildReportBlocks(report, findings, passCriteria, remainingSections)
+    return `${renderText(blocks)}\n\n${SHORTENED_NOTICE}`
+  })
   return (
     [fullText, ...shortenedTexts].find((text) => text.split('\n').length <= MAX_LINES) ??
     shortenedTexts.at(-1) ??
