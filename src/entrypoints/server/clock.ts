@@ -76,9 +76,11 @@ export class ServerClock {
     let lastWallMillis = performance.now()
     while (!this.hasEnded && this.cluster.now < target && !isDone()) {
       const now = performance.now()
+      const wallMicros = Math.round((now - lastWallMillis) * 1_000)
+      // During an external call, time follows the wall clock. Unless paused, `tick` already does that.
       if (!this.cluster.hasExternalCalls) this.runSlice(target, isDone)
       else if (this.isEffectivelyPaused)
-        this.runSlice(Math.min(target, this.cluster.now + Math.round((now - lastWallMillis) * 1_000)), isDone)
+        this.runSlice(Math.min(target, this.cluster.now + wallMicros), isDone)
       lastWallMillis = now
       await new Promise((resolve) =>
         this.cluster.hasExternalCalls ? setTimeout(resolve, 1) : setImmediate(resolve),
@@ -129,12 +131,10 @@ export class ServerClock {
     if (this.isEffectivelyPaused) return
     const { hasExternalCalls } = this.cluster
     const microsPerWallMilli = 1_000 * (hasExternalCalls ? Math.min(this.speed, 1) : this.speed)
+    // Earlier lag is deferred during an external call, because catching up would outrun the wall clock.
     const carriedLag = hasExternalCalls ? 0 : this.lagMicros
-    const target =
-      this.cluster.now +
-      Math.round(
-        Math.min(carriedLag + elapsedMillis * microsPerWallMilli, MAX_LAG_MILLIS * microsPerWallMilli),
-      )
+    const dueMicros = carriedLag + elapsedMillis * microsPerWallMilli
+    const target = this.cluster.now + Math.round(Math.min(dueMicros, MAX_LAG_MILLIS * microsPerWallMilli))
     this.runSlice(target)
     this.lagMicros += target - this.cluster.now - carriedLag
   }

@@ -32,6 +32,7 @@ export interface ResponseListener {
 
 interface Exchange {
   readonly listener: ResponseListener
+  /** False while the client waits for the cluster, including after each write to a command's stdin. */
   hasResponse: boolean
   /**
    * True for GET requests. If such a request streams, it is a followed log, whose end the clock doesn't wait
@@ -241,8 +242,8 @@ export class Cluster {
     const { listener } = exchange
     if (part === 'watch-event') return listener.onWatchEvent(content as WatchEvent)
     if (part === 'stream') {
-      const { prompt, ...rest } = content as StreamPart
-      const isFinished = rest.exitCode !== undefined || rest.error !== undefined
+      const { prompt, exitCode, error } = content as StreamPart
+      const isFinished = exitCode !== undefined || error !== undefined
       // A running command is not pending while it waits for input. A followed log is not pending either,
       // because it never ends.
       exchange.hasResponse = isFinished || prompt !== undefined || exchange.isEndless

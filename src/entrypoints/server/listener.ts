@@ -45,8 +45,9 @@ export class Listener {
    * again, and rejects if the port has been taken in the meantime.
    */
   async setRefusing(isRefusing: boolean): Promise<void> {
-    if (this.state !== (isRefusing ? 'accepting' : 'refusing')) return
-    this.state = isRefusing ? 'refusing' : 'accepting'
+    const nextState = isRefusing ? 'refusing' : 'accepting'
+    if (this.state === 'closed' || this.state === nextState) return
+    this.state = nextState
     this.transition = this.transition.then(async () => {
       if (!isRefusing) return await this.listen(this.boundAddress.port, this.boundAddress.address)
       this.server.close()

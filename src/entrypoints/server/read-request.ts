@@ -21,6 +21,7 @@ export function readRequest(
   const forwardedHeaders = FORWARDED_HEADERS.flatMap((name) =>
     headers[name] === undefined ? [] : [[name, headers[name]]],
   )
+  // Overrides the client's header, because `decodeBody` converts protobuf to JSON.
   if (isProtobuf(headers['content-type'])) forwardedHeaders.push(['content-type', CONTENT_JSON])
   const result = externalRequest.safeParse({
     user: caller.user,

@@ -51,12 +51,10 @@ export function send(
 ): void {
   if (response.headersSent || response.destroyed) return
   const isText = typeof body === 'string'
-  const json = isText ? '' : toJson(body)
-  const text = isText ? body : encodeBody(json, format)
-  const responseHeaders = isText
-    ? headers
-    : { ...headers, 'content-type': format === CONTENT_OPENAPI_2 ? OPENAPI_2_RESPONSE_TYPE : format }
-  const bytes = typeof text === 'string' ? Buffer.from(text) : text
+  const payload = isText ? body : encodeBody(toJson(body), format)
+  const contentType = format === CONTENT_OPENAPI_2 ? OPENAPI_2_RESPONSE_TYPE : format
+  const responseHeaders = isText ? headers : { ...headers, 'content-type': contentType }
+  const bytes = typeof payload === 'string' ? Buffer.from(payload) : payload
   response.writeHead(status, { ...encodeHeaders(responseHeaders), 'content-length': bytes.length })
   endAfterDrain(response, bytes)
 }
@@ -101,7 +99,8 @@ export function createResponseWriter(
   let isComplete = false
   return {
     onResponse({ status, headers, body }) {
-      isComplete = status !== 200 || body !== null
+      const startsWatch = status === 200 && body === null
+      isComplete = !startsWatch
       if (isComplete) return send(response, status, body, format, headers, toJson)
       response.writeHead(200, { 'content-type': CONTENT_JSON })
       if (method === 'HEAD') response.end()

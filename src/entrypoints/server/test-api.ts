@@ -90,12 +90,10 @@ async function runLine({ cluster: { session }, clock }: TestApiContext, body: un
   await clock.advance(timeoutMicros, () => output.update())
   const { finalEvent } = output
   const awaitsInput = finalEvent?.prompt !== undefined && finalEvent.exitCode === undefined
-  if (finalEvent === null || awaitsInput) clock.perform(() => session.kubectl(INTERRUPT, {}, true))
-  const interrupted = awaitsInput
-    ? 'it is waiting for input'
-    : finalEvent === null
-      ? `it did not finish within ${within}`
-      : null
+  let interrupted: string | null = null
+  if (awaitsInput) interrupted = 'it is waiting for input'
+  else if (finalEvent === null) interrupted = `it did not finish within ${within}`
+  if (interrupted !== null) clock.perform(() => session.kubectl(INTERRUPT, {}, true))
   return {
     stdout: output.stdout,
     stderr: output.stderr,

@@ -4,14 +4,24 @@ import { isIPv4, isIPv6 } from 'node:net'
 import type { Bytes } from '../../../linux/encodings/x509.ts'
 import { der, encodeExtension } from '../../../linux/encodings/x509.ts'
 
-/** DER tags. */
-const [BOOLEAN, BIT_STRING, OBJECT_IDENTIFIER, SEQUENCE, DNS_NAME, IP_ADDRESS] = [
-  0x01, 0x03, 0x06, 0x30, 0x82, 0x87,
-]
-/** The last arc of each extension's OID, 2.5.29.x. */
-const [KEY_USAGE, ALTERNATIVE_NAMES, BASIC_CONSTRAINTS, EXTENDED_KEY_USAGE] = [15, 17, 19, 37]
-/** Two more DER tags, followed by the last arcs of the key identifier extensions' OIDs. */
-const [OCTET_STRING, KEY_IDENTIFIER, SUBJECT_KEY_ID, AUTHORITY_KEY_ID] = [0x04, 0x80, 14, 35]
+// DER tags.
+const BOOLEAN = 0x01
+const BIT_STRING = 0x03
+const OCTET_STRING = 0x04
+const OBJECT_IDENTIFIER = 0x06
+const SEQUENCE = 0x30
+const KEY_IDENTIFIER = 0x80
+const DNS_NAME = 0x82
+const IP_ADDRESS = 0x87
+
+// The last arc of each extension's OID, 2.5.29.x.
+const SUBJECT_KEY_ID = 14
+const KEY_USAGE = 15
+const ALTERNATIVE_NAMES = 17
+const BASIC_CONSTRAINTS = 19
+const AUTHORITY_KEY_ID = 35
+const EXTENDED_KEY_USAGE = 37
+
 /** The last arc of each key purpose's OID, 1.3.6.1.5.5.7.3.x. */
 const [SERVER_AUTH, CLIENT_AUTH] = [1, 2]
 const TRUE = der(BOOLEAN, [0xff])

@@ -25,10 +25,10 @@ const formatRfc3339 = (time: number): string => `${new Date(time).toISOString().
 
 function validateDates({ validFrom, validTo }: X509Certificate): string | null {
   const [now, from, to] = [Date.now(), Date.parse(validFrom), Date.parse(validTo)]
-  const bound = now < from ? `before ${formatRfc3339(from)}` : now > to ? `after ${formatRfc3339(to)}` : null
-  return bound === null
-    ? null
-    : `certificate has expired or is not yet valid: current time ${formatRfc3339(now)} is ${bound}`
+  const prefix = `certificate has expired or is not yet valid: current time ${formatRfc3339(now)}`
+  if (now < from) return `${prefix} is before ${formatRfc3339(from)}`
+  if (now > to) return `${prefix} is after ${formatRfc3339(to)}`
+  return null
 }
 
 function validateHostname(certificate: X509Certificate, host: string): string | null {

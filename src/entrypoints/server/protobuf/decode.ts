@@ -75,7 +75,8 @@ function* readWireFields(bytes: Buffer): Generator<WireField, void> {
     const key = Number(readVarint())
     const number = key >> 3
     if (number <= 0) throw new ProtobufError(`illegal tag ${number}`)
-    switch (key & 7) {
+    const wireType = key & 7
+    switch (wireType) {
       case WIRE_VARINT:
         yield { number, value: readVarint() }
         break
@@ -92,7 +93,7 @@ function* readWireFields(bytes: Buffer): Generator<WireField, void> {
         yield { number, value: readBytes(4) }
         break
       default:
-        throw new ProtobufError(`illegal wireType ${key & 7}`)
+        throw new ProtobufError(`illegal wireType ${wireType}`)
     }
   }
 }
@@ -114,9 +115,10 @@ export function decodeProtobuf(body: Buffer): string {
   const envelope = body.subarray(MAGIC.length)
   const typeMeta = expectBytes(findLastValue(envelope, 1))
   const [apiVersion, kind] = [readStringField(typeMeta, 1), readStringField(typeMeta, 2)]
-  const [group = '', version] = apiVersion.split('/')
-  const name = `${version === undefined ? `core/${group}` : `${group.split('.')[0]}/${version}`}.${kind}`
-  const fields = TYPES.get(name) ?? TYPES.get(`meta/v1.${kind}`)
+  const [group = '', version] = apiVersion.includes('/') ? apiVersion.split('/') : ['core', apiVersion]
+  // Go packages are named after the first label of their group, such as `rbac/v1`.
+  const packageName = `${group.split('.')[0]}/${version}`
+  const fields = TYPES.get(`${packageName}.${kind}`) ?? TYPES.get(`meta/v1.${kind}`)
   if (fields === undefined)
     throw new ProtobufError(`no kind "${kind}" is registered for version "${apiVersion}"`)
   const object: Record<string, Json> = { kind, apiVersion }
@@ -144,6 +146,7 @@ function readInto(object: Record<string, Json>, fields: Fields, bytes: Buffer, d
       object[name] = list
     } else if (type.startsWith('{')) {
       const map = Object.hasOwn(object, name) ? (object[name] as Record<string, Json>) : {}
+      // Each map entry is a message with the key in field 1 and the value in field 2.
       const entry = expectBytes(value)
       const entryValue = findLastValue(entry, 2) ?? Buffer.alloc(0)
       setOwnProperty(map, readStringField(entry, 1), readValue(type.slice(1, -1), entryValue, depth) ?? '')
@@ -187,9 +190,9 @@ function readValue(type: string, value: WireField['value'], depth: number): Json
       return readStringField(expectBytes(value), 1)
     case 'I': {
       const intOrString = expectBytes(value)
-      return readNumberField(intOrString, 1) === 1
-        ? readStringField(intOrString, 3)
-        : readNumberField(intOrString, 2)
+      // The fields are 1 `type`, 2 `intVal` and 3 `strVal`.
+      const isString = readNumberField(intOrString, 1) === 1
+      return isString ? readStringField(intOrString, 3) : readNumberField(intOrString, 2)
     }
     case 'a':
       return parseEmbeddedJson(readStringField(expectBytes(value), 1))

@@ -70,6 +70,7 @@ function encodeOperation(operation: JsonObject): readonly Buffer[] {
     ...parameterNames.map((name) =>
       field(8, [field(1, [field(2, [field(3, [field(2, 'query'), field(4, name)])])])]),
     ),
+    // A vendor extension is a NamedAny, whose value holds YAML text. JSON is valid YAML.
     field(13, [field(1, GVK_EXTENSION), field(2, [field(2, JSON.stringify(kind))])]),
   ]
 }

@@ -16,6 +16,7 @@ export interface ClientListener {
   onDisconnect(): void
 }
 
+const WEBSOCKET_NORMAL_CLOSURE = 1000
 const CHANNEL_IDS = { stdin: 0, stdout: 1, stderr: 2, error: 3, closed: 255 } as const
 
 /** `v5` can close stdin separately, while older versions can only close the whole connection. */
@@ -34,7 +35,7 @@ export function createWebSocketChannels(socket: WebSocket, client: ClientListene
     write: (output, bytes) => send(CHANNEL_IDS[output], bytes),
     end(status) {
       send(CHANNEL_IDS.error, Buffer.from(JSON.stringify(status)))
-      socket.close(1000)
+      socket.close(WEBSOCKET_NORMAL_CLOSURE)
     },
   }
 }

@@ -5,10 +5,11 @@ import type { Headers } from './spdy-headers.ts'
 import { encodeEmptyHeaders, HeaderReader, uint32 } from './spdy-headers.ts'
 
 /** The first 16 bits of a control frame: the control bit and version 3. */
-const VERSION = 0x8003
+const CONTROL_FRAME_PREFIX = 0x8003
 const FRAME_TYPE = { synStream: 1, synReply: 2, rstStream: 3, ping: 6 }
+const NO_FLAGS = 0
 const FIN = 1
-const CANCEL = 5
+const RST_STATUS_CANCEL = 5
 const FRAME_HEADER_BYTES = 8
 /** Clients normally write 32 KiB at a time. */
 const MAX_FRAME_BYTES = 4 * 1024 * 1024
@@ -29,7 +30,7 @@ export class SpdyStream extends Duplex {
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
-    this.connection.sendData(this.id, 0, chunk)
+    this.connection.sendData(this.id, NO_FLAGS, chunk)
     done()
   }
 
@@ -40,7 +41,7 @@ export class SpdyStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     if (!this.writableFinished)
-      this.connection.sendControl(FRAME_TYPE.rstStream, 0, uint32(this.id), uint32(CANCEL))
+      this.connection.sendControl(FRAME_TYPE.rstStream, NO_FLAGS, uint32(this.id), uint32(RST_STATUS_CANCEL))
     done(error)
   }
 }
@@ -81,7 +82,8 @@ export class SpdyConnection {
 
   private handleFrame(header: Buffer, body: Buffer): void {
     const flags = header.readUInt8(4)
-    if (header.readUInt16BE(0) !== VERSION) return this.handleData(header.readUInt32BE(0), flags, body)
+    const isDataFrame = header.readUInt16BE(0) !== CONTROL_FRAME_PREFIX
+    if (isDataFrame) return this.handleData(header.readUInt32BE(0), flags, body)
     switch (header.readUInt16BE(2)) {
       case FRAME_TYPE.synStream: {
         const id = body.readUInt32BE(0)
@@ -90,7 +92,7 @@ export class SpdyConnection {
         stream.on('error', () => {})
         stream.once('close', () => this.streams.delete(id))
         this.streams.set(id, stream)
-        this.sendControl(FRAME_TYPE.synReply, 0, uint32(id), encodeEmptyHeaders(!this.hasReplied))
+        this.sendControl(FRAME_TYPE.synReply, NO_FLAGS, uint32(id), encodeEmptyHeaders(!this.hasReplied))
         this.hasReplied = true
         this.onStream(stream)
         return this.handleData(id, flags, Buffer.alloc(0))
@@ -99,7 +101,7 @@ export class SpdyConnection {
         this.streams.get(body.readUInt32BE(0))?.destroy()
         return
       case FRAME_TYPE.ping:
-        return this.sendControl(FRAME_TYPE.ping, 0, body)
+        return this.sendControl(FRAME_TYPE.ping, NO_FLAGS, body)
     }
   }
 
@@ -111,7 +113,7 @@ export class SpdyConnection {
 
   sendControl(type: number, flags: number, ...parts: readonly Buffer[]): void {
     const body = Buffer.concat(parts)
-    this.send(uint32(VERSION * 0x1_0000 + type), flags, body)
+    this.send(uint32(CONTROL_FRAME_PREFIX * 0x1_0000 + type), flags, body)
   }
 
   sendData(id: number, flags: number, bytes: Buffer): void {
@@ -120,6 +122,7 @@ export class SpdyConnection {
 
   private send(firstWord: Buffer, flags: number, body: Buffer): void {
     if (this.isClosed || !this.socket.writable) return
+    // The second word holds 8 bits of flags and a 24-bit length.
     this.socket.write(Buffer.concat([firstWord, uint32(flags * 0x100_0000 + body.length), body]))
   }
 }

@@ -8,6 +8,11 @@ interface TerminalCallbacks {
   sendInput(text: string): void
 }
 
+const CTRL_C = '\u0003'
+const CTRL_D = '\u0004'
+const CTRL_U = '\u0015'
+const CTRL_W = '\u0017'
+const DELETE = '\u007f'
 const ESCAPE = '\u001b'
 /** Matches one keystroke: an escape sequence or a single character. */
 const KEY = new RegExp(`${ESCAPE}(?:\\[[0-9;]*.|O.|.)?|[\\s\\S]`, 'gu')
@@ -38,27 +43,25 @@ export class Terminal {
     for (const [key] of keys.matchAll(KEY)) this.press(key)
   }
 
-  /**
-   * Handles Enter, Backspace, Ctrl+U, Ctrl+W, Ctrl+C, Ctrl+D, Up and Down, in the order of the cases below.
-   */
   private press(key: string): void {
     switch (key) {
       case '\r':
       case '\n':
         return this.submitLine()
-      case '\u007f':
+      case DELETE:
       case '\b':
         return this.replaceLine(this.line.replace(/.$/u, ''))
-      case '\u0015':
+      case CTRL_U:
         return this.replaceLine('')
-      case '\u0017':
+      case CTRL_W:
         return this.replaceLine(this.line.replace(/\S*\s*$/, ''))
-      case '\u0003':
+      case CTRL_C:
         this.line = ''
         this.callbacks.show('^C\r\n')
         return this.callbacks.sendInput(key)
-      case '\u0004':
+      case CTRL_D:
         return this.line === '' ? this.callbacks.sendInput(key) : undefined
+      // Up and Down each have two encodings, depending on the terminal's cursor key mode.
       case '\u001b[A':
       case '\u001bOA':
         return this.navigateHistory(-1)
@@ -89,10 +92,11 @@ export class Terminal {
   }
 
   private replaceLine(line: string): void {
-    const commonPrefix = line.startsWith(this.line) ? this.line : this.line.startsWith(line) ? line : ''
-    this.callbacks.show(
-      ERASE.repeat([...this.line.slice(commonPrefix.length)].length) + line.slice(commonPrefix.length),
-    )
+    let keptLength = 0
+    if (line.startsWith(this.line)) keptLength = this.line.length
+    else if (this.line.startsWith(line)) keptLength = line.length
+    const erasedCharacters = [...this.line.slice(keptLength)]
+    this.callbacks.show(ERASE.repeat(erasedCharacters.length) + line.slice(keptLength))
     this.line = line
   }
 }
