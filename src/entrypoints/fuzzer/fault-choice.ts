@@ -128,10 +128,8 @@ function chooseValue(random: Random, schema: ParameterSchema, limit?: number): u
       return random.chance(0.5)
     case 'integer': {
       const { minimum = 0, maximum = 10 * Number(schema.default ?? 10) } = schema
-      const negativeMagnitude = minimum < 0 && random.chance(0.5) ? random.logUniform(1, -minimum) : 0
-      return negativeMagnitude > 0
-        ? -negativeMagnitude
-        : random.logUniform(Math.max(0, minimum), Math.min(limit ?? maximum, maximum))
+      if (minimum < 0 && random.chance(0.5)) return -random.logUniform(1, -minimum)
+      return random.logUniform(Math.max(0, minimum), Math.min(limit ?? maximum, maximum))
     }
     case 'string':
       return schema.default

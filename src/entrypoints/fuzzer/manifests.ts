@@ -197,6 +197,11 @@ export function buildPod(
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: buildPodSpec(random, features, cpuMilli) }
 }
 
+function chooseServiceType(random: Random): object {
+  if (random.chance(0.2)) return { clusterIP: 'None' }
+  return random.chance(0.3) ? { type: 'NodePort' } : {}
+}
+
 export function buildService(name: string, app: string, random: Random): object {
   return {
     apiVersion: 'v1',
@@ -205,7 +210,7 @@ export function buildService(name: string, app: string, random: Random): object 
     spec: {
       selector: { app },
       ports: [{ port: 80 }],
-      ...(random.chance(0.2) ? { clusterIP: 'None' } : random.chance(0.3) ? { type: 'NodePort' } : {}),
+      ...chooseServiceType(random),
     },
   }
 }

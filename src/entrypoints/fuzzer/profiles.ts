@@ -30,8 +30,7 @@ const PROFILES: readonly Profile[] = [
     faultCountRange: [0, 12],
     etcdSizes: [1, 3, 3, 3, 5],
     nodeCountRange: [1, 5],
-    // This condition leaves the test cases unchanged for the regression seeds and for the seeds that find
-    // deliberately injected bugs.
+    // Chosen to exclude the regression seeds and those that find planted bugs, which must stay stable.
     isInCloud: (seed) => seed > 1_000 && seed % 6 === 0,
   },
   {

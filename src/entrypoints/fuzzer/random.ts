@@ -27,7 +27,8 @@ export class Random {
   logUniform(from: number, to: number): number {
     if (from === 0 && this.chance(0.15)) return 0
     const low = Math.max(1, from)
-    const doublings = Math.floor(this.fraction() * (floorLog2(Math.max(1, Math.floor(to / low))) + 1))
+    const maxDoublings = floorLog2(Math.max(1, Math.floor(to / low)))
+    const doublings = this.integer(0, maxDoublings)
     const base = low * 2 ** doublings
     return Math.min(to, Math.max(from, this.integer(base, base * 2 - 1)))
   }

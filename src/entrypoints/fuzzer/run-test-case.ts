@@ -119,8 +119,9 @@ class TestCaseRunner {
   private advanceUntilIdle(): void {
     const { simulator } = this
     const limit = simulator.now + MAX_IDLE_WAIT_MICROS
-    for (let seq = -1; seq !== simulator.seq && simulator.now < limit && !this.shouldStop(); ) {
-      seq = simulator.seq
+    let previousSeq: number | undefined
+    while (simulator.seq !== previousSeq && simulator.now < limit && !this.shouldStop()) {
+      previousSeq = simulator.seq
       this.advance(simulator.now + IDLE_MICROS)
     }
   }

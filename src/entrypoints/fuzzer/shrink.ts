@@ -56,8 +56,8 @@ class Shrinker {
 
 /** Truncates a test case after its violation, because later steps can't be the cause. */
 function truncateAfter(testCase: TestCase, violation: Violation): TestCase {
-  const at = Math.ceil((violation.at - testCase.startupMillis * 1000) / 1000) + 1
-  const end = Math.max(1, at)
+  const violationMillis = Math.ceil((violation.at - testCase.startupMillis * 1000) / 1000)
+  const end = Math.max(1, violationMillis + 1)
   if (end >= testCase.endMillis) return testCase
   return {
     ...testCase,
@@ -73,11 +73,9 @@ export function shrink(
   { maxAttempts = MAX_ATTEMPTS, onAttempt = () => {}, run = runTestCase }: ShrinkOptions = {},
 ): ShrinkResult {
   const shrinker = new Shrinker(testCase, violation, { maxAttempts, onAttempt, run })
-  for (
-    let size = Number.POSITIVE_INFINITY;
-    measureSize(shrinker.testCase) < size && !shrinker.isExhausted;
-  ) {
-    size = measureSize(shrinker.testCase)
+  let previousSize = Number.POSITIVE_INFINITY
+  while (measureSize(shrinker.testCase) < previousSize && !shrinker.isExhausted) {
+    previousSize = measureSize(shrinker.testCase)
     shrinkDuration(shrinker)
     shrinkSteps(shrinker)
     shrinkTopology(shrinker)
@@ -113,13 +111,10 @@ function shrinkSteps(shrinker: Shrinker): void {
 /** Tries to remove each group of `size` steps, the last group first. Returns true if any group was removed. */
 function tryRemovingChunks(shrinker: Shrinker, size: number): boolean {
   let didRemove = false
-  for (
-    let from = getRemovableSteps(shrinker.testCase).length - size;
-    from > -size && !shrinker.isExhausted;
-    from -= size
-  ) {
+  const stepCount = getRemovableSteps(shrinker.testCase).length
+  for (let end = stepCount; end > 0 && !shrinker.isExhausted; end -= size) {
     const steps = getRemovableSteps(shrinker.testCase)
-    const remainingSteps = steps.filter((_, index) => index < from || index >= from + size)
+    const remainingSteps = steps.filter((_, index) => index < end - size || index >= end)
     if (remainingSteps.length < steps.length)
       didRemove = shrinker.tryCandidate(replaceSteps(shrinker.testCase, remainingSteps)) || didRemove
   }
@@ -163,7 +158,10 @@ const tryTopology = (shrinker: Shrinker, topology: Topology): boolean =>
 
 /** Halves the pauses as long as the check still fails, first all at once and then individually. */
 function shrinkPauses(shrinker: Shrinker): void {
-  while (!shrinker.isExhausted && shrinker.tryCandidate(halvePauses(shrinker.testCase, () => true)));
+  let didShrink = true
+  while (didShrink && !shrinker.isExhausted)
+    didShrink = shrinker.tryCandidate(halvePauses(shrinker.testCase, () => true))
+  // The last index is the pause between the final step and the end of the test case.
   for (let index = 0; index <= shrinker.testCase.steps.length && !shrinker.isExhausted; index++)
     shrinker.tryCandidate(halvePauses(shrinker.testCase, (pauseIndex) => pauseIndex === index))
 }
