@@ -40,8 +40,9 @@ function recordResponse(
     for (const [field, message] of extractFieldErrors(response))
       notes.addError(locateField(origin, parseFieldPath(field)), subjectOf(object), message)
   for (const warning of parseWarningHeader(response.headers.warning ?? '')) {
+    if (!warning.startsWith(VITRINE_WARNING_PREFIX)) continue
     const [path] = warning.slice(VITRINE_WARNING_PREFIX.length).split(' ')
-    if (warning.startsWith(VITRINE_WARNING_PREFIX)) notes.addObjectAssumption('ignored-field', object, path)
+    notes.addObjectAssumption('ignored-field', object, path)
   }
   return response.status < 400
 }
@@ -59,10 +60,8 @@ function runApplyLine(
 ): readonly LoadedObject[] {
   const seq = session.kubectl(line, files)
   const { branch } = session
-  const [output, responses] = [
-    new CommandOutput(branch.recording, seq),
-    new ResponseTracker(branch.recording, seq),
-  ]
+  const output = new CommandOutput(branch.recording, seq)
+  const responses = new ResponseTracker(branch.recording, seq)
   const limit = branch.head + COMMAND_TIMEOUT_MICROS
   const isFinished = (): boolean => {
     const previousCount = responses.byObject.size

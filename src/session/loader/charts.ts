@@ -96,13 +96,18 @@ function renderTemplates(
   const release = { name: chart.name.toLowerCase(), namespace, revision: isUpgrade ? 2 : 1, isUpgrade }
   const environment = { now: micros(0), random, isLint: false, lookup: () => ({}) }
   const { files, chart: enabledChart } = renderChart(chart, {}, release, CAPABILITIES, environment, rendering)
-  if (randomState !== RANDOM_SEED) notes.addAssumption('random-value', chart.name)
+  const hasUsedRandom = randomState !== RANDOM_SEED
+  if (hasUsedRandom) notes.addAssumption('random-value', chart.name)
   const manifests = [...files].filter(([path]) => !path.endsWith('/NOTES.txt'))
   return [
     ...collectCrds(enabledChart, chart.name).map(({ path, text }) => [path, text] as const),
     ...manifests.reverse(),
   ]
 }
+
+// Both patterns capture a file's path and a line number.
+const TEMPLATE_ERROR_LOCATION = /([^\s(]+\/templates\/[^\s:]+):(\d+)/
+const LOAD_ERROR_LOCATION = /^cannot load (\S+): .*?line (\d+)/
 
 /** Removes the offending value from the end of a Go template error, because it may be a password. */
 const redactValues = (message: string): string =>
@@ -125,8 +130,10 @@ export function loadChartObjects(
   if (limits.isExceeded) return []
   const chartFile = chartPath.endsWith('.tgz') ? chartPath : `${chartPath}Chart.yaml`
   // Helm's paths begin with the chart's name, which may differ from its folder's.
-  const resolveSourceFile = (path: string): string =>
-    [chartPath + path.slice(path.indexOf('/') + 1)].find((file) => texts.has(file)) ?? chartFile
+  const resolveSourceFile = (path: string): string => {
+    const file = chartPath + path.slice(path.indexOf('/') + 1)
+    return texts.has(file) ? file : chartFile
+  }
   try {
     const chart = loadChartAt(chartPath, texts, limits)
     limits.addSubcharts(chart)
@@ -140,10 +147,8 @@ export function loadChartObjects(
       .map(({ object, origin }) => ({ object, origin: { ...origin, renderer } }))
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
-    const [, path = '', line] =
-      /([^\s(]+\/templates\/[^\s:]+):(\d+)/.exec(error.message) ??
-      /^cannot load (\S+): .*?line (\d+)/.exec(error.message) ??
-      []
+    const location = TEMPLATE_ERROR_LOCATION.exec(error.message) ?? LOAD_ERROR_LOCATION.exec(error.message)
+    const [, path = '', line] = location ?? []
     const file = resolveSourceFile(path)
     const hasLineNumber = line !== undefined && (file !== chartFile || path === 'Chart.yaml')
     const scope = limits.isExceeded ? ' (the limit applies to all charts together)' : ''

@@ -39,7 +39,8 @@ export function allocateDevices(
     const requests = names.map((name) => [name, Math.max(...requestedAmounts(name))] as const)
     for (const [index, node] of nodeDevices.entries()) {
       const offset = (index - nextNodeIndex + nodeCount) % nodeCount
-      const podsOnNode = Math.floor(pods / nodeCount) + Number(offset < pods % nodeCount)
+      const getsExtraPod = offset < pods % nodeCount
+      const podsOnNode = Math.floor(pods / nodeCount) + (getsExtraPod ? 1 : 0)
       if (podsOnNode > 0)
         for (const [name, amount] of requests) node.set(name, (node.get(name) ?? 0) + podsOnNode * amount)
     }

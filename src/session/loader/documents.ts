@@ -88,8 +88,8 @@ export function parseObjects(
       )
     }
   }
-  if (objects.length > 0 || nonManifests.some(({ isObject }) => isObject))
-    for (const { origin } of nonManifests) notes.addError(origin, null, NOT_AN_OBJECT)
+  const isManifestFile = objects.length > 0 || nonManifests.some(({ isObject }) => isObject)
+  if (isManifestFile) for (const { origin } of nonManifests) notes.addError(origin, null, NOT_AN_OBJECT)
   else if (nonManifests.length > 0) notes.addAssumption('other-file', file)
   return objects
 }

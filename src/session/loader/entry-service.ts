@@ -68,11 +68,8 @@ export function findEntryService({ objects }: Application): EntryService | null 
       service: namespacedNameOf(service),
       addressOwnerKey: `services/${namespacedNameOf(service)}`,
     }))
-  return (
-    [...ingressBackends, ...loadBalancers].find(({ service }) =>
-      services.some((candidate) => namespacedNameOf(candidate) === service),
-    ) ?? null
-  )
+  const usableNames = new Set(services.map(namespacedNameOf))
+  return [...ingressBackends, ...loadBalancers].find(({ service }) => usableNames.has(service)) ?? null
 }
 
 /**
@@ -83,9 +80,10 @@ export function findEntryService({ objects }: Application): EntryService | null 
 function isListening(cluster: ClusterView, pod: string): boolean {
   const startCutoff = cluster.now - ((cluster.profile.stubs?.startSeconds ?? 0) + 1) * 1_000_000
   const statuses = objectAt<Pod>(cluster, `pods/${pod}`)?.status.containerStatuses ?? []
-  return statuses.every(
-    ({ state }) => (parseTime(state?.running?.startedAt ?? '') ?? startCutoff) < startCutoff,
-  )
+  return statuses.every(({ state }) => {
+    const startedAt = parseTime(state?.running?.startedAt ?? '')
+    return startedAt !== undefined && startedAt < startCutoff
+  })
 }
 
 /**

@@ -68,7 +68,7 @@ export function getApplyRank(object: JsonObject): number {
   if (isCustomResource(object) || kind === 'HorizontalPodAutoscaler') return 3
   if (isWorkload(object)) return 2
   if (kind === 'PersistentVolumeClaim' || kind === 'Ingress') return 1
-  return KINDS_APPLIED_FIRST.includes(kind)
-    ? KINDS_APPLIED_FIRST.indexOf(kind) - KINDS_APPLIED_FIRST.length
-    : 0
+  if (!KINDS_APPLIED_FIRST.includes(kind)) return 0
+  // A negative rank puts these kinds before all others.
+  return KINDS_APPLIED_FIRST.indexOf(kind) - KINDS_APPLIED_FIRST.length
 }

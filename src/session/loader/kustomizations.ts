@@ -50,6 +50,7 @@ function parseLayer(file: string, content: string): Layer {
 /** Returns a layer and its transitive bases. */
 function collectLayerStack(top: Layer, layers: readonly Layer[]): readonly Layer[] {
   const stack = new Set([top])
+  // Iterating over a Set also visits the layers that are added during the loop.
   for (const { resources } of stack)
     for (const layer of layers) if (resources.includes(folderOf(layer.file).slice(0, -1))) stack.add(layer)
   return [...stack]
@@ -88,9 +89,12 @@ export function buildKustomizations(texts: FileContents, notes: LoaderNotes): Ku
       const stack = stacks.get(top) ?? []
       const stackResources = stack.flatMap(({ resources }) => resources)
       const overlapsBuiltOverlay = stackResources.some((resource) => usedResources.has(resource))
-      if (overlapsBuiltOverlay) notes.addAssumption('other-overlay', top.file)
-      else for (const resource of stackResources) usedResources.add(resource)
-      return overlapsBuiltOverlay ? [] : buildOverlay(top, stack, texts, counter, notes)
+      if (overlapsBuiltOverlay) {
+        notes.addAssumption('other-overlay', top.file)
+        return []
+      }
+      for (const resource of stackResources) usedResources.add(resource)
+      return buildOverlay(top, stack, texts, counter, notes)
     })
   const ownsFile = (path: string): boolean =>
     layers.some(({ file, resources }) => path.startsWith(folderOf(file)) || resources.includes(path))
@@ -116,14 +120,13 @@ function buildOverlay(
     pages: Object.fromEntries(resources.map((address) => [address, null])),
   }
   const renderer = { tool: 'kustomize', folder: folderOf(top.file) } as const
-  const findOrigin = ({ object, previousNames: [originalName = nameOf(object)] }: Resource): Origin =>
-    sourceObjects.find(
-      (source) => kindOf(source.object) === kindOf(object) && nameOf(source.object) === originalName,
-    )?.origin ?? {
-      file: top.file,
-      line: null,
-      document: null,
-    }
+  const findOrigin = ({ object, previousNames }: Resource): Origin => {
+    const originalName = previousNames[0] ?? nameOf(object)
+    const source = sourceObjects.find(
+      (candidate) => kindOf(candidate.object) === kindOf(object) && nameOf(candidate.object) === originalName,
+    )
+    return source?.origin ?? { file: top.file, line: null, document: null }
+  }
   try {
     // Redact values first: a generated Secret's name includes a hash of its values, from which a weak
     // password could be guessed.
@@ -154,11 +157,11 @@ function buildOverlay(
 function locateBuildError(message: string, top: Layer, stack: readonly Layer[], texts: FileContents) {
   const [, path = '', number] = /Kustomization: \/(.*?): yaml: line (\d+)/.exec(message) ?? []
   if (number !== undefined) return { file: path, line: Number(number) }
-  const name = /(?:on '|URL ")(?:[^'"]*\/)?([^'"/]+)['"]/.exec(message)?.[1]
-  const locations = stack.map(({ file }) => ({
-    file,
-    line:
-      (texts.get(file) ?? '').split('\n').findIndex((line) => name !== undefined && line.includes(name)) + 1,
-  }))
-  return locations.find(({ line }) => line > 0) ?? { file: top.file, line: null }
+  const quotedFileName = /(?:on '|URL ")(?:[^'"]*\/)?([^'"/]+)['"]/.exec(message)?.[1]
+  if (quotedFileName === undefined) return { file: top.file, line: null }
+  for (const { file } of stack) {
+    const lineIndex = (texts.get(file) ?? '').split('\n').findIndex((line) => line.includes(quotedFileName))
+    if (lineIndex >= 0) return { file, line: lineIndex + 1 }
+  }
+  return { file: top.file, line: null }
 }

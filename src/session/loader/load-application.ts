@@ -102,19 +102,16 @@ function collectObjects(
     ([path, content]) => !ownsFile(path) && isManifest(path, content, texts.size === 1),
   )
   const limits = new ChartLimits()
-  const loaders = [
-    ...charts.map((chart) => () => loadChartObjects(chart, texts, { namespace, isUpgrade }, limits, notes)),
-    ...manifests.map(
-      ([path, content]) =>
-        () =>
-          parseObjects(path, content, notes),
-    ),
-  ]
-  const parsedObjects = loaders.flatMap((load, index) => {
-    onProgress?.(index / loaders.length)
-    return load()
+  const sourceCount = charts.length + manifests.length
+  const chartObjects = charts.flatMap((chart, index) => {
+    onProgress?.(index / sourceCount)
+    return loadChartObjects(chart, texts, { namespace, isUpgrade }, limits, notes)
   })
-  return [...kustomizedObjects, ...parsedObjects]
+  const manifestObjects = manifests.flatMap(([path, content], index) => {
+    onProgress?.((charts.length + index) / sourceCount)
+    return parseObjects(path, content, notes)
+  })
+  return [...kustomizedObjects, ...chartObjects, ...manifestObjects]
 }
 
 /** Loads the objects and selects those to apply. The returned objects still contain Secret values. */
@@ -169,10 +166,8 @@ export function readApplication(files: FolderFiles, options: ReadOptions = {}): 
  * applies only to `next`.
  */
 export function readReleases(running: FolderFiles, next: FolderFiles, options: ReadOptions) {
-  const [before, after] = [
-    loadAndSelectObjects(running, { ...options, isUpgrade: false }),
-    loadAndSelectObjects(next, options),
-  ]
+  const before = loadAndSelectObjects(running, { ...options, isUpgrade: false })
+  const after = loadAndSelectObjects(next, options)
   return {
     running: assembleApplication(before, redactSecrets(before.selected, before.notes, after.selected)),
     next: assembleApplication(after, redactNextReleaseSecrets(after.selected, after.notes, before.selected)),

@@ -53,6 +53,10 @@ function computeFreeCapacity(
   }
 }
 
+/** Counts a group's Pods, excluding the one that is scheduled last. */
+const countEarlierPods = (group: PodGroup, lastScheduled: PodGroup): number =>
+  group === lastScheduled ? group.count - 1 : group.count
+
 const fits = (group: PodGroup, capacity: NodeCapacity): boolean =>
   group.milliCpu <= capacity.milliCpu && group.memoryBytes <= capacity.memoryBytes
 
@@ -69,25 +73,26 @@ function computeRequiredNodes(groups: readonly PodGroup[], capacity: NodeCapacit
   const createShareFunction = (resource: 'milliCpu' | 'memoryBytes') => {
     // Every sum of requests is a multiple of `unit`.
     const unit = groups.map((group) => group[resource]).reduce(gcd, 0) || 1
-    return (lastScheduled: PodGroup, other: PodGroup): number =>
-      other[resource] / ((Math.floor((capacity[resource] - lastScheduled[resource]) / unit) + 1) * unit)
+    return (lastScheduled: PodGroup, other: PodGroup): number => {
+      const spareUnits = Math.floor((capacity[resource] - lastScheduled[resource]) / unit)
+      const minBlockingTotal = (spareUnits + 1) * unit
+      return other[resource] / minBlockingTotal
+    }
   }
   const [cpuShare, memoryShare] = [createShareFunction('milliCpu'), createShareFunction('memoryBytes')]
   const ports = new Map(groups.map((group) => [group, hostPortsOf(group)]))
-  const blockedFraction = (lastScheduled: PodGroup, other: PodGroup): number =>
-    haveAntiAffinity(lastScheduled, other, isHostKey) ||
-    ports.get(lastScheduled)?.some((port) => ports.get(other)?.includes(port))
-      ? 1
-      : Math.min(
-          1,
-          Math.max(cpuShare(lastScheduled, other), memoryShare(lastScheduled, other), 1 / capacity.pods),
-        )
+  const blockedFraction = (lastScheduled: PodGroup, other: PodGroup): number => {
+    if (haveAntiAffinity(lastScheduled, other, isHostKey)) return 1
+    const sharesHostPort = ports.get(lastScheduled)?.some((port) => ports.get(other)?.includes(port))
+    if (sharesHostPort) return 1
+    const podShare = 1 / capacity.pods
+    return Math.min(1, Math.max(cpuShare(lastScheduled, other), memoryShare(lastScheduled, other), podShare))
+  }
+  // Keeps a sum of fractions that should be an integer from being rounded down.
   const EPSILON = 1e-9
   return groups.map((lastScheduled) => {
     const blockedNodes = sum(
-      groups.map(
-        (other) => (other.count - Number(other === lastScheduled)) * blockedFraction(lastScheduled, other),
-      ),
+      groups.map((other) => countEarlierPods(other, lastScheduled) * blockedFraction(lastScheduled, other)),
     )
     return 1 + Math.floor(EPSILON + blockedNodes)
   })
@@ -140,7 +145,7 @@ const nodeNumber = (name: string): number =>
 function computeRequiredZones(groups: readonly PodGroup[]): readonly number[] {
   return groups.map((lastScheduled) => {
     const conflictingGroups = groups.filter((other) => haveAntiAffinity(lastScheduled, other, isZoneKey))
-    const blockedZones = sum(conflictingGroups.map((other) => other.count - Number(other === lastScheduled)))
+    const blockedZones = sum(conflictingGroups.map((other) => countEarlierPods(other, lastScheduled)))
     return Math.max(blockedZones + 1, countRequiredDomains(lastScheduled, isZoneKey, zoneNumber))
   })
 }
@@ -178,11 +183,8 @@ export function chooseMachines(
   let plan = largestSizePlan
   for (const size of MACHINE_SIZES) {
     plan = buildPlan(size)
-    if (
-      plan.schedulableGroups.length === largestSizePlan.schedulableGroups.length &&
-      maxOrZero(plan.nodeCounts) <= maxNodes
-    )
-      break
+    const fitsAsManyGroups = plan.schedulableGroups.length === largestSizePlan.schedulableGroups.length
+    if (fitsAsManyGroups && maxOrZero(plan.nodeCounts) <= maxNodes) break
   }
   const { size, schedulableGroups } = plan
   const requiredZones = computeRequiredZones(schedulableGroups)

@@ -58,8 +58,10 @@ function inferNamespace(objects: readonly JsonObject[], namespacedObjects: reado
   for (const [kindAndName, targetNamespace] of objects.flatMap(listNamespacedReferences)) {
     const declaredNamespaces = namespacesByKindAndName.get(kindAndName) ?? []
     if (declaredNamespaces.includes(targetNamespace)) continue
-    const voteIfUnspecified = declaredNamespaces.includes(null) ? targetNamespace : null
-    const vote = targetNamespace === null ? declaredNamespaces[0] : voteIfUnspecified
+    // If only one end of a reference has a namespace, the other end probably belongs there too.
+    const hasUnspecifiedEnd = targetNamespace === null || declaredNamespaces.includes(null)
+    if (!hasUnspecifiedEnd) continue
+    const vote = targetNamespace ?? declaredNamespaces[0]
     if (typeof vote === 'string') votes.set(vote, (votes.get(vote) ?? 0) + 1)
   }
   return [...votes].sort(([, a], [, b]) => b - a)[0]?.[0] ?? 'default'

@@ -19,6 +19,7 @@ import type { LoaderNotes } from './notes.ts'
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname'
 export const REQUIRED_DURING_SCHEDULING = 'requiredDuringSchedulingIgnoredDuringExecution'
 
+const PERSISTENT_VOLUME_TERMS_PATH: Path = ['spec', 'nodeAffinity', 'required', 'nodeSelectorTerms']
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
 
 /** Returns undefined if the operator is invalid, in which case the apiserver will reject the expression. */
@@ -131,7 +132,7 @@ export function removeUnsatisfiableConstraints(
     const changes =
       path !== undefined
         ? relaxPodSpec(object, [...path, 'spec'], nodes)
-        : relaxSelectorTerms(object, ['spec', 'nodeAffinity', 'required', 'nodeSelectorTerms'], nodes)
+        : relaxSelectorTerms(object, PERSISTENT_VOLUME_TERMS_PATH, nodes)
     if (targetsOtherPlatform(object, changes)) return entry
     for (const [, , rule] of changes) notes.addObjectAssumption('node-rule', object, rule)
     return {

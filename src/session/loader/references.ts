@@ -36,6 +36,7 @@ function requiredReference(kind: string, source: Json | undefined, field = 'name
 }
 
 function listVolumeReferences(volume: Json, spec: JsonObject): readonly Reference[] {
+  // If a volume lists no `items`, the file names in its `subPath` mounts reveal which keys it needs.
   const subPaths = containersOf(spec)
     .flatMap((container) => getArray(container, 'volumeMounts'))
     .filter((mount) => getString(mount, 'name') === getString(volume, 'name'))
@@ -161,22 +162,15 @@ export function createMissingObjects(
     for (const requirement of listReferences(object)) {
       const namespace = namespaceOf(object) ?? ''
       const candidatePlaceholder = buildPlaceholder(requirement, namespace)
-      if (
-        existingNames.has(namespacedNameOf(candidatePlaceholder)) ||
-        providedKindsAndNames.has(subjectOf(candidatePlaceholder))
-      )
-        continue
-      const previousReference = placeholders.get(namespacedNameOf(candidatePlaceholder))?.reference
+      const key = namespacedNameOf(candidatePlaceholder)
+      if (existingNames.has(key) || providedKindsAndNames.has(subjectOf(candidatePlaceholder))) continue
+      const previousReference = placeholders.get(key)?.reference
       const reference = {
         ...previousReference,
         ...requirement,
         keys: [...(previousReference?.keys ?? []), ...requirement.keys],
       }
-      placeholders.set(namespacedNameOf(candidatePlaceholder), {
-        object: buildPlaceholder(reference, namespace),
-        origin,
-        reference,
-      })
+      placeholders.set(key, { object: buildPlaceholder(reference, namespace), origin, reference })
       notes.addObjectAssumption('missing-object', candidatePlaceholder)
     }
   return [...placeholders.values()].map(({ object, origin }) => ({ object, origin, isPlaceholder: true }))

@@ -128,13 +128,12 @@ const isChecksum = (key: string, value: Json): boolean =>
 function redactOccurrences(value: Json, values: readonly string[], isFreeText: boolean): Json {
   if (typeof value === 'string') {
     if (!isFreeText) return value
-    return values.reduce(
-      (result, secret) =>
-        secret.length < MIN_SUBSTRING_REDACTION_LENGTH
-          ? result
-          : result.replaceAll(secret, SECRET_PLACEHOLDER),
-      value,
-    )
+    let redacted = value
+    for (const secret of values) {
+      if (secret.length < MIN_SUBSTRING_REDACTION_LENGTH) continue
+      redacted = redacted.replaceAll(secret, SECRET_PLACEHOLDER)
+    }
+    return redacted
   }
   if (isJsonArray(value)) return value.map((item) => redactOccurrences(item, values, isFreeText))
   if (!isJsonObject(value)) return value
@@ -142,6 +141,7 @@ function redactOccurrences(value: Json, values: readonly string[], isFreeText: b
   if (isSecret(value) && ('data' in value || 'stringData' in value)) return redactSecret(value)
   return mapFields(value, (member, key) => {
     if (key === LAST_APPLIED) return undefined
+    // In a `{ name, value }` pair, such as an environment variable, the name is a sibling field.
     const name = key === 'value' && typeof value.name === 'string' ? value.name : key
     const isCopy =
       typeof member === 'string' &&
@@ -188,8 +188,9 @@ function markChangedValues(redacted: Json, before: unknown, after: unknown): Jso
     markChangedValues(member, childAt(before, key), childAt(after, key))
   if (isJsonArray(redacted)) return redacted.map(markChild)
   if (isJsonObject(redacted)) return mapFields(redacted, markChild)
-  const wasRedacted = typeof redacted === 'string' && redacted !== after && before !== undefined
-  return wasRedacted && before !== after ? varyPlaceholder(redacted) : redacted
+  const wasRedacted = typeof redacted === 'string' && redacted !== after
+  const hasChanged = before !== undefined && before !== after
+  return wasRedacted && hasChanged ? varyPlaceholder(redacted) : redacted
 }
 
 /**
