@@ -111,8 +111,8 @@ export function resolvePlaceholders(
 export function resolvePlaceholdersOrThrow(text: string, branch: Branch): string {
   const resolved = resolvePlaceholders(text, branch, branch.recording.length)
   // Only report placeholders with parentheses, because `$leader` or `$master` may be a shell variable.
-  const [unresolved] =
-    [...resolved.matchAll(PLACEHOLDER)].find(([, functionName]) => functionName !== undefined) ?? []
+  const matches = [...resolved.matchAll(PLACEHOLDER)]
+  const unresolved = matches.find(([, functionName]) => functionName !== undefined)?.[0]
   if (unresolved === undefined) return resolved
   throw new CommandError('NoSuchName', {
     en: `nothing in the cluster matches ${unresolved} at this moment`,

@@ -191,6 +191,7 @@ function checkReferences(scenario: Scenario): void {
     if (node?.naming !== naming || node.role !== 'node' || node.number > topology.nodes)
       throw errorAt('topology.balancer', text(`there is no node "${machine}"`, `没有节点 ${machine}`))
   }
+  // A chapter with `say` is itself a lesson step, so its ID can be used like a milestone's.
   const milestoneIds = requireUniqueIds(
     'milestones',
     chapters.flatMap((chapter) =>
@@ -250,7 +251,9 @@ function checkHandsOnSteps(path: string, chapter: Chapter): void {
   for (const { handsOn } of [chapter, ...chapter.milestones]) {
     if (handsOn === undefined) continue
     const startsChapter = handsOn === chapter.handsOn || handsOn === chapter.milestones[0]?.handsOn
-    if (handsOn.form === 'switch' && !(startsChapter && ('fault' in firstAction || 'heal' in firstAction)))
+    const startsWithFault = startsChapter && ('fault' in firstAction || 'heal' in firstAction)
+    const startsWithCommand = startsChapter && 'kubectl' in firstAction
+    if (handsOn.form === 'switch' && !startsWithFault)
       throw errorAt(
         `${path}.handsOn`,
         text(
@@ -258,11 +261,7 @@ function checkHandsOnSteps(path: string, chapter: Chapter): void {
           'switch 要求这一步以 fault 或 heal 开始',
         ),
       )
-    if (
-      handsOn.form !== 'switch' &&
-      handsOn.line === undefined &&
-      !(startsChapter && 'kubectl' in firstAction)
-    )
+    if (handsOn.form !== 'switch' && handsOn.line === undefined && !startsWithCommand)
       throw errorAt(
         `${path}.handsOn`,
         text(

@@ -117,6 +117,7 @@ export class Script {
       const stuckFailure = this.detectStuckCommand(branch, position)
       if (stuckFailure !== undefined) {
         branch.perform(INTERRUPT_COMMAND, true)
+        // The interrupt is a scripted command, so it counts as one of the chapter's operations.
         return this.abortChapter(branch, position, position.completedCount + 1, [stuckFailure])
       }
       if (position.runningCommand?.output.isFinished === false) return false
@@ -135,11 +136,9 @@ export class Script {
   finishChapterIfDue(branch: Branch): void {
     const position = this.getPosition(branch)
     if (position === undefined || this.resultOf(branch, position.chapter.id) !== undefined) return
-    if (
-      position.completedCount >= position.chapter.do.length &&
-      position.runningCommand?.output.update() !== false
-    )
-      this.tryFinishChapter(branch, position)
+    if (position.completedCount < position.chapter.do.length) return
+    const isCommandFinished = position.runningCommand?.output.update() ?? true
+    if (isCommandFinished) this.tryFinishChapter(branch, position)
   }
 
   /**
@@ -174,8 +173,7 @@ export class Script {
 
   private computePosition(branch: Branch): ScriptPosition | undefined {
     const { commands } = branch
-    let startIndex = commands.length - 1
-    while (startIndex >= 0 && commands[startIndex]?.command.do !== 'chapter') startIndex--
+    const startIndex = commands.findLastIndex(({ command }) => command.do === 'chapter')
     const start = commands[startIndex]
     if (start === undefined || start.command.do !== 'chapter') return undefined
     const id = start.command.chapter
@@ -300,6 +298,7 @@ export class Script {
     return { do: 'waited' }
   }
 
+  /** Converts an `as` alias to the simulator's ID, which numbers faults in the order of injection. */
   private resolveFaultId(branch: Branch, name: string): string {
     let faultCount = 0
     let faultId = name

@@ -133,9 +133,9 @@ function checkRun(
   setting: ParameterSetting,
   parse: ScenarioParser,
 ): void {
-  const path = `parameters (${Object.entries(settingToValues(experiment.parameters, setting))
-    .map((pair) => pair.join('='))
-    .join(' ')})`
+  const values = settingToValues(experiment.parameters, setting)
+  const assignments = Object.entries(values).map(([name, value]) => `${name}=${value}`)
+  const path = `parameters (${assignments.join(' ')})`
   let file: object
   try {
     file = buildRunScenario(parent, experiment, setting)
@@ -162,11 +162,8 @@ function checkRun(
   const operations = scenario.chapters.flatMap((chapter) => chapter.do)
   const maxMinutes = LIMITS.experimentMicros / 60_000_000
   const isOpenEnded = operations.some((operation) => 'until' in operation || 'settle' in operation)
-  if (
-    isOpenEnded ||
-    totalWaitMicros(operations) === 0 ||
-    totalWaitMicros(operations) > LIMITS.experimentMicros
-  )
+  const waitMicros = totalWaitMicros(operations)
+  if (isOpenEnded || waitMicros === 0 || waitMicros > LIMITS.experimentMicros)
     throw experimentError(
       'do',
       `all runs share one time axis, so a run can only advance time with "wait", for at most ${maxMinutes} minutes`,
@@ -174,6 +171,6 @@ function checkRun(
     )
 }
 
-/** Counts the regular expressions that each event of a run may be tested against. */
+/** Counts the regular expressions (strings that start with `/`) that each event may be tested against. */
 export const countRegularExpressions = ({ milestones, requests, lanes, measures }: Experiment): number =>
   JSON.stringify([milestones, requests, lanes, measures]).split('"/').length - 1

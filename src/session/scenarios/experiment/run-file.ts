@@ -134,12 +134,11 @@ export function buildRunScenario(
       const applyValue = (roots: readonly unknown[]): boolean =>
         setField(roots, field, parameter, values[getParameterName(parameter)] ?? '')
       const { file } = parameter
-      if (
+      const isFound =
         file === undefined
           ? applyValue([draft])
           : setInFiles([...draft.prepare, ...draft.do], file, applyValue)
-      )
-        continue
+      if (isFound) continue
       const location = file ?? 'experiment'
       throw experimentError(
         'parameters',

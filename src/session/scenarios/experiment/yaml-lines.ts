@@ -4,6 +4,9 @@ import type { YamlLine } from '../../protocol/experiment-view.ts'
 import { getParameterName, isSwitch } from './experiment-parameters.ts'
 import type { Experiment } from './experiment-schema.ts'
 
+/** The index of `on` in a switch's values, `[off, on]`. */
+const ON_INDEX = 1
+
 /**
  * Marks the line at which the manifest fields end and the simulator settings start. That line is the
  * top-level key that contains the first parameter without a `file`.
@@ -28,10 +31,14 @@ export function parseYamlLines({ parameters, yaml }: Experiment): readonly YamlL
     const text = rawLine.trim()
     const depth = Math.floor((rawLine.length - rawLine.trimStart().length) / 2)
     const parameterIndex = keys.indexOf(text.replace(/^- /, ''))
-    if (parameterIndex >= 0) lastParameter = { parameterIndex, depth, isOpen: true }
+    if (parameterIndex >= 0) {
+      lastParameter = { parameterIndex, depth, isOpen: true }
+      lines.push({ depth, text, parameter: parameterIndex })
+      continue
+    }
     const parameter = parameters[lastParameter?.parameterIndex ?? -1]
-    if (parameterIndex >= 0 || lastParameter === undefined || parameter === undefined) {
-      lines.push({ depth, text, ...(parameterIndex >= 0 ? { parameter: parameterIndex } : {}) })
+    if (lastParameter === undefined || parameter === undefined) {
+      lines.push({ depth, text })
       continue
     }
     lastParameter.isOpen &&= depth > lastParameter.depth
@@ -45,7 +52,7 @@ export function parseYamlLines({ parameters, yaml }: Experiment): readonly YamlL
         onlyWith: { parameter: lastParameter.parameterIndex, values: valueIndexes },
       })
     else if (lastParameter.isOpen && isSwitch(parameter))
-      lines.push({ depth, text, onlyWith: { parameter: lastParameter.parameterIndex, values: [1] } })
+      lines.push({ depth, text, onlyWith: { parameter: lastParameter.parameterIndex, values: [ON_INDEX] } })
     else lines.push({ depth, text })
   }
   return markSimulatorSettings(lines, parameters)
