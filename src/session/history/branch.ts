@@ -231,12 +231,9 @@ export class Branch {
   copy(): Branch {
     const { recording, simulator, world, id, parent, forkedAt, label } = this
     const { before } = recording.segmentAt(recording.length)
-    if (
-      before.length < recording.length ||
-      before.delivered < simulator.delivered ||
-      before.now < simulator.now
-    )
-      this.takeCheckpoint()
+    const isCheckpointStale =
+      before.length < recording.length || before.delivered < simulator.delivered || before.now < simulator.now
+    if (isCheckpointStale) this.takeCheckpoint()
     return new Branch(world, { id, parent, forkedAt, label }, new SegmentCache(world.scale.maxEvents), {
       parent: this,
       segment: recording.segmentAt(recording.length),
@@ -345,12 +342,7 @@ export class Branch {
       this.advanceClockTo(at)
       this.perform(command, scripted)
     }
-    for (
-      let next = this.simulator.nextAt();
-      next !== undefined && next <= until;
-      next = this.simulator.nextAt()
-    )
-      this.step()
+    while ((this.simulator.nextAt() ?? Number.POSITIVE_INFINITY) <= until) this.step()
     this.advanceClockTo(until)
   }
 
@@ -380,8 +372,10 @@ export class Branch {
   private sweepKeyframes(): void {
     for (; ; this.sweepIndex++) {
       const segment = this.recording.segments[this.sweepIndex]
-      if (segment === undefined || (this.sweepIndex > 0 && segment.length > 0 && segment.body !== null))
-        return
+      if (segment === undefined) return
+      // The first segment and empty ones are never dropped, so the sweep must not wait for them.
+      const isDroppable = this.sweepIndex > 0 && segment.length > 0
+      if (isDroppable && segment.body !== null) return
       // A keyframe at the start of a segment is useful only together with a checkpoint.
       const from = segment.checkpoint === null ? segment.before.length - 1 : segment.before.length
       if (segment.body === null) this.dropKeyframes(from, segment.end)

@@ -7,6 +7,7 @@ import type { Segment } from './segment.ts'
  * rewind to them most often.
  */
 const RECENT_CHECKPOINTS = 9
+const MIN_CHECKPOINTS = 3
 
 /**
  * Drops checkpoints until their number is within the limit. The remaining ones are dense near the head and
@@ -23,7 +24,7 @@ export function thinCheckpoints(
   const checkpointed = segments.filter(({ checkpoint }) => checkpoint !== null)
   const head = checkpointed[checkpointed.length - 1]?.before.delivered ?? 0
   const recentCount = Math.min(RECENT_CHECKPOINTS, Math.floor((limit * 2) / 3))
-  while (checkpointed.length > Math.max(3, limit)) {
+  while (checkpointed.length > Math.max(MIN_CHECKPOINTS, limit)) {
     let victimIndex = 1
     let minCost = Number.POSITIVE_INFINITY
     for (let index = 1; index < checkpointed.length - recentCount; index++) {

@@ -63,13 +63,9 @@ export function findCommandOutput(
   let commandsToSkip = commands.filter(isSimultaneous).indexOf(stampedCommand)
   for (let index = recording.lengthAt(stampedCommand.at - 1); index < recording.length; index++) {
     const event = recording.event(index)
-    if (
-      event?.type === 'command' &&
-      'command' in event &&
-      event.command.type === 'kubectl' &&
-      commandsToSkip-- === 0
-    )
-      return new CommandOutput(recording, event.seq)
+    if (event?.type !== 'command' || !('command' in event) || event.command.type !== 'kubectl') continue
+    if (commandsToSkip === 0) return new CommandOutput(recording, event.seq)
+    commandsToSkip--
   }
   throw new Error('the command line has no trace event')
 }

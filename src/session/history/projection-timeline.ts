@@ -144,10 +144,7 @@ export class ProjectionTimeline<S> implements Timeline<S> {
   private withKeyframeDistance(
     snapshot: Keyframe<S>,
   ): Keyframe<S> & { readonly eventsSinceKeyframe: number } {
-    return {
-      ...snapshot,
-      eventsSinceKeyframe:
-        snapshot.length - (this.keyframes[this.upperBound(snapshot.length) - 1]?.length ?? 0),
-    }
+    const previousKeyframe = this.keyframes[this.upperBound(snapshot.length) - 1]
+    return { ...snapshot, eventsSinceKeyframe: snapshot.length - (previousKeyframe?.length ?? 0) }
   }
 }

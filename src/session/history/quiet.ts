@@ -11,7 +11,8 @@ export function isQuiet(branch: Branch, until = Number.POSITIVE_INFINITY): boole
   return !branch.simulator.pending().some((delivery) => {
     if (delivery.deliveredAt > until) return false
     // A timer has no event in the trace, so it is classified by its cause.
-    const cause = delivery.from === delivery.to || delivery.from === 'kernel' ? delivery.cause : delivery.seq
-    return cause !== 0 && delivery.to !== 'kernel' && recording.classificationBySeq(cause).isTracked
+    const isTimer = delivery.from === delivery.to || delivery.from === 'kernel'
+    const seq = isTimer ? delivery.cause : delivery.seq
+    return seq !== 0 && delivery.to !== 'kernel' && recording.classificationBySeq(seq).isTracked
   })
 }

@@ -44,7 +44,7 @@ export class Recording implements CauseLookup {
   /** The segment of the last lookup. */
   private lastAccessed: Segment
   /**
-   * The `seq` of each request that awaits a response, keyed by `<from>><to>/<id>`. It is negated for a watch.
+   * The `seq` of each request that awaits a response, keyed by `client>server/id`. It is negated for a watch.
    */
   private readonly openRequests: CowMap<number>
   private newestRevision: SegmentStart['newestRevision']
@@ -252,8 +252,8 @@ export class Recording implements CauseLookup {
   lengthAt(at: number): number {
     if (at >= this.current.lastAt) return this.length
     const { segments } = this
-    const segment =
-      segments[binarySearch(segments.length, (position) => (segments[position]?.lastAt ?? at) > at)]
+    const segmentIndex = binarySearch(segments.length, (position) => (segments[position]?.lastAt ?? at) > at)
+    const segment = segments[segmentIndex]
     if (segment === undefined) return this.length
     if (at < segment.before.now) return segment.before.length
     const { events } = this.loadBody(segment)

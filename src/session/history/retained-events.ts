@@ -102,13 +102,9 @@ export function findResponse(recording: Recording, seq: number, lookup: BoundedL
   const first = segment === undefined ? segments.length : segments.indexOf(segment)
   for (let index = first; index < segments.length; index++) {
     const candidate = segments[index]
-    // Skip a distant segment that was dropped.
-    if (
-      candidate === undefined ||
-      (candidate.body === null && index >= first + MAX_RESPONSE_SEARCH_SEGMENTS) ||
-      !lookup.canLoad(candidate)
-    )
-      continue
+    if (candidate === undefined) continue
+    const isTooFarToReplay = candidate.body === null && index >= first + MAX_RESPONSE_SEARCH_SEGMENTS
+    if (isTooFarToReplay || !lookup.canLoad(candidate)) continue
     const responseSeq = recording.loadBody(candidate).responseByRequest.get(seq)
     const response = responseSeq === undefined ? undefined : recording.find(responseSeq)
     if (response !== undefined && isMessage(response)) return response

@@ -63,7 +63,8 @@ export function pairMessage(openRequests: CowMap<number>, body: SegmentBody | nu
   const key = `${event.to}>${event.from}/${id}`
   const signedRequestSeq = openRequests.get(key)
   if (signedRequestSeq === undefined) return
-  if (signedRequestSeq > 0 || type === 'watch-end') openRequests.delete(key)
+  const isWatch = signedRequestSeq < 0
+  if (!isWatch || type === 'watch-end') openRequests.delete(key)
   const requestSeq = Math.abs(signedRequestSeq)
   body?.requestByResponse.set(event.seq, requestSeq)
   if (type !== 'watch' && type !== 'etcd-watch') body?.responseByRequest.set(requestSeq, event.seq)

@@ -15,6 +15,8 @@ const FULL_LENGTH_MESSAGES = 24
 const MIN_MILLIS = 150
 /** The longest that a wait is shown, in screen milliseconds. */
 const SKIP_MILLIS = 700
+/** The virtual milliseconds of a long wait that add one screen millisecond. */
+const SKIP_COMPRESSION = 200
 /** A wait of this many virtual microseconds or more is shown as a skip, with its length. */
 export const SKIP_MICROS = 500_000
 
@@ -157,9 +159,9 @@ export class TeachingTime {
     const interval = this.intervalAt(at)
     if (interval === undefined) return this.lastPoint().screenMillis
     const { from, to } = interval
-    return to.at === from.at
-      ? from.screenMillis
-      : from.screenMillis + ((at - from.at) / (to.at - from.at)) * (to.screenMillis - from.screenMillis)
+    if (to.at === from.at) return from.screenMillis
+    const fraction = (at - from.at) / (to.at - from.at)
+    return from.screenMillis + fraction * (to.screenMillis - from.screenMillis)
   }
 
   /** Returns the interval that contains `at`, or undefined if the axis does not extend that far. */
@@ -220,5 +222,6 @@ export class TeachingTime {
  */
 function skipMillis(micros: number): number {
   const millis = micros / 1_000
-  return millis <= SKIP_MILLIS / 2 ? millis : Math.min(SKIP_MILLIS, SKIP_MILLIS / 2 + millis / 200)
+  if (millis <= SKIP_MILLIS / 2) return millis
+  return Math.min(SKIP_MILLIS, SKIP_MILLIS / 2 + millis / SKIP_COMPRESSION)
 }
