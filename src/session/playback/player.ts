@@ -118,7 +118,7 @@ export class Player {
     this.position = session.cursor
   }
 
-  play(speed: number | undefined, mode: ClockMode | undefined): void {
+  play(speed?: number, mode?: ClockMode): void {
     if (speed !== undefined) this.speed = speed
     if (mode !== undefined && this.session.branch.world.scale.slowsMessages) this.mode = mode
     this.playing = true
@@ -203,7 +203,7 @@ export class Player {
     const isBackAtHead = 'end' in position && position.end === 'head'
     const shouldResume = isBackAtHead && (this.playing || this.wasPlayingBeforeRewind)
     this.onCursorMoved()
-    if (shouldResume) this.play(undefined, undefined)
+    if (shouldResume) this.play()
   }
 
   /** Call this after the cursor has jumped, so that playback continues from the new position. */
@@ -296,9 +296,10 @@ export class Player {
     this.stopped = reason
   }
 
-  /** Leaves the result of a walkthrough on screen, unless the cluster is live for other purposes. */
+  /** Leaves the result of a walkthrough on screen during guided playback or a replay. */
   private stopAtLastFrame(): void {
-    if ((!this.isGuided && this.replay === null) || !this.pacer.isAtLastFrame(this.position)) return
+    const holdsLastFrame = this.isGuided || this.replay !== null
+    if (!holdsLastFrame || !this.pacer.isAtLastFrame(this.position)) return
     if (this.replay !== null) this.replay = { ...this.replay, hasSettled: true }
     this.halt('quiet')
   }
@@ -421,11 +422,10 @@ export class Player {
     return Math.min(this.idleRate, REAL_TIME_RATE * Math.min(1, rampProgress ** 3))
   }
 
-  /**
-   * Speeds up a walkthrough as an attached page falls behind its cluster, without skipping any.
-   */
+  /** Speeds up walkthroughs, instead of skipping them, as an attached page falls behind its cluster. */
   private get catchUpFactor(): number {
-    return 1 + 2 * Math.sqrt((this.trackedRemote?.minRate(this.position) ?? 0) / REAL_TIME_RATE)
+    const remoteRate = this.trackedRemote?.minRate(this.position) ?? 0
+    return 1 + 2 * Math.sqrt(remoteRate / REAL_TIME_RATE)
   }
 
   private get freePlaySpeedup(): number {
@@ -473,23 +473,20 @@ export class Player {
    */
   private chapterEnd(): number | undefined {
     const { branch, script } = this.session
-    const ends = script.resultsOf(branch).map((result) => result.at)
-    const end = ends[ends.length - 1]
+    const end = script.resultsOf(branch).at(-1)?.at
     if (end === undefined || !script.isIdle(branch)) return undefined
     if (this.isQuiet(branch)) return Math.max(end, this.lastStoryEventAt(), this.session.cursor)
-    return branch.head >= end + SETTLE_TIMEOUT_MICROS
-      ? Math.max(end + SETTLE_TIMEOUT_MICROS, this.session.cursor)
-      : undefined
+    const timeoutAt = end + SETTLE_TIMEOUT_MICROS
+    return branch.head >= timeoutAt ? Math.max(timeoutAt, this.session.cursor) : undefined
   }
 
   /** Called on every tick, so the result is cached briefly when many deliveries are pending. */
   private isQuiet(branch: Branch): boolean {
     const { quietCache } = this
-    const recheckInterval =
-      branch.simulator.pending().length > QUIET_CHECK_PENDING_THRESHOLD ? QUIET_RECHECK_MICROS : 0
+    const isExpensive = branch.simulator.pending().length > QUIET_CHECK_PENDING_THRESHOLD
     const cacheAge = branch.head - quietCache.at
-    if (quietCache.branch !== branch || cacheAge < 0 || cacheAge > recheckInterval || recheckInterval === 0)
-      this.quietCache = { branch, at: branch.head, isQuiet: isQuiet(branch) }
+    const isCacheFresh = quietCache.branch === branch && cacheAge >= 0 && cacheAge <= QUIET_RECHECK_MICROS
+    if (!isExpensive || !isCacheFresh) this.quietCache = { branch, at: branch.head, isQuiet: isQuiet(branch) }
     return this.quietCache.isQuiet
   }
 

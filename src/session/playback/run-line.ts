@@ -42,7 +42,7 @@ export function runLine(
     const shouldPlayBack = output.isFinished ? changedCluster && output.exitCode === 0 : follow
     if (!shouldPlayBack) session.goTo(session.branch.head)
     player.onCursorMoved()
-    if (shouldPlayBack || keepsRunning) player.play(undefined, undefined)
+    if (shouldPlayBack || keepsRunning) player.play()
   }
   return { stdout: output.stdout, stderr: output.stderr, exitCode: output.exitCode }
 }

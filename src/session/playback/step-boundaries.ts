@@ -65,11 +65,9 @@ function searchForward(
   let index = start
   let best: { readonly at: number; readonly index: number } | undefined
   const find = (head: number): number | undefined => {
-    for (
-      ;
-      index < recording.length && (best === undefined || (recording.event(index)?.at ?? 0) < best.at);
-      index++
-    ) {
+    for (; index < recording.length; index++) {
+      // Events are in time order, so no later event can have an earlier boundary.
+      if (best !== undefined && (recording.event(index)?.at ?? 0) >= best.at) break
       const at = getBoundaryTime(branch, index, size)
       if (at !== undefined && at > cursor && (best === undefined || at < best.at)) best = { at, index }
     }
@@ -93,7 +91,9 @@ function scanBack({ branch, cursor }: StepContext, size: 'message' | 'write' | '
     if (best !== undefined && sentAt < best - branch.recording.longestFlight) break
     const at = getBoundaryTime(branch, index, size === 'quiet' ? 'message' : size)
     if (at === undefined || at >= cursor) continue
-    if (size === 'quiet' && (followingBoundary === undefined || followingBoundary - at < QUIET_MICROS)) {
+    const precedesQuietGap: boolean =
+      followingBoundary !== undefined && followingBoundary - at >= QUIET_MICROS
+    if (size === 'quiet' && !precedesQuietGap) {
       followingBoundary = Math.min(followingBoundary ?? at, at)
       continue
     }

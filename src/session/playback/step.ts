@@ -22,7 +22,10 @@ export function takeStep(session: Session, size: StepSize, direction: Direction)
 function stepForward(session: Session, size: StepSize): void {
   const from = session.cursor
   // The next step begins before the chapter's command, so the user can also step through the command's effects.
-  if (session.isChapterOver() && isQuietAtCursor(session) && session.runChapter()) session.cursor = from
+  if (session.isChapterOver() && isQuietAtCursor(session)) {
+    const hasStartedChapter = session.runChapter()
+    if (hasStartedChapter) session.cursor = from
+  }
   // After the last boundary, step to the latest time that the user has seen.
   const to = findNextBoundary(session, size) ?? Math.max(from, session.branch.viewedUntil)
   if (to === from) return
