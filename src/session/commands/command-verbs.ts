@@ -33,7 +33,9 @@ const DRY_RUN_OR_HELP = /\s(--dry-run(?!=none)|--help\b|-h\b)/
  * Returns true if the command line matches a known way to modify the cluster or a machine, regardless of
  * whether it succeeds. Dry runs and help requests don't count.
  */
-export const isMutatingCommand = (line: string): boolean =>
-  !DRY_RUN_OR_HELP.test(line.replace(/^.*\|/, '')) &&
-  (parseCommands(line).some(({ values }) => MUTATING_VERBS.test(findVerb(values))) ||
-    MUTATING_PROGRAMS.some((program) => program.test(line)))
+export function isMutatingCommand(line: string): boolean {
+  const lastPipelineStage = line.replace(/^.*\|/, '')
+  if (DRY_RUN_OR_HELP.test(lastPipelineStage)) return false
+  const hasMutatingVerb = parseCommands(line).some(({ values }) => MUTATING_VERBS.test(findVerb(values)))
+  return hasMutatingVerb || MUTATING_PROGRAMS.some((program) => program.test(line))
+}

@@ -18,9 +18,7 @@ export function parseExternalWrite(method: string, path: string): ReturnType<typ
   if (READ_METHODS.has(method)) return null
   const target = parseApiPath(path)
   const { resource, subresource } = target
-  return BACKGROUND_RESOURCES.has(resource) ||
-    IGNORED_SUBRESOURCES.has(subresource) ||
-    resource.endsWith('reviews')
-    ? null
-    : target
+  if (BACKGROUND_RESOURCES.has(resource) || IGNORED_SUBRESOURCES.has(subresource)) return null
+  // A review, such as a TokenReview, is sent with POST but stores nothing.
+  return resource.endsWith('reviews') ? null : target
 }

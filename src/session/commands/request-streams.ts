@@ -157,8 +157,8 @@ function resolveRoute(simulator: Simulator, spec: RequestStreamSpec): Route {
 function getPublishedPort(simulator: Simulator, name: string): number {
   const daemon = simulator.stateOf(processId(`${DOCKER_HOST}/dockerd`)) as DockerdState | undefined
   const containers = [...(daemon?.disk.containers.values() ?? [])]
-  const port = containers.find((container) => `${DOCKER_HOST}/${container.name}` === name)?.config.ports[0]
-    ?.hostPort
+  const container = containers.find((candidate) => `${DOCKER_HOST}/${candidate.name}` === name)
+  const port = container?.config.ports[0]?.hostPort
   if (port !== undefined) return port
   throw new CommandError('NoSuchService', {
     en: `Docker publishes no ports for ${name}`,
@@ -223,6 +223,7 @@ function findIngressEntry(simulator: Simulator, { metadata, spec }: Service): Ro
   if (spec.type !== 'ClusterIP') return undefined
   const prefix = `/registry/ingresses/${metadata.namespace}/`
   const ingresses: Ingress[] = []
+  // `~` sorts after every character of an Ingress name, so the range covers the whole prefix.
   getLatestStore(simulator)?.forRange(
     prefix,
     `${prefix}~`,
