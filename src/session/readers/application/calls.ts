@@ -1,6 +1,7 @@
-// Builds the call graph between workloads and Services. Observed calls (`seen`) and proxy upstreams
-// (`stated`) can be marked as failing. A target that is only mentioned in configuration (`named`) can't,
-// because the call may never be made.
+// Builds the call graph between workloads and Services. From strongest to weakest, a call's evidence is:
+// - `seen`: requests were observed.
+// - `stated`: the target is a proxy's upstream, so the call is certain.
+// - `named`: the configuration only mentions the target. The call may never be made, so it never fails.
 
 import type { ConfigMap } from '../../../cluster/api/objects.ts'
 import type { ObservedCall } from '../../projections/observed-calls.ts'
@@ -70,6 +71,7 @@ export function buildCallGraph(
   // Calls are added from the weakest evidence to the strongest, so that stronger evidence overwrites weaker.
   const calls = new Map<string, ApplicationCall>()
   for (const call of [
+    // Reversed, so that the first mention of a target overwrites the others and becomes its `source`.
     ...configuredCalls.filter(({ evidence }) => evidence === 'named').reverse(),
     ...configuredCalls.filter(({ evidence }) => evidence === 'stated'),
     ...observedCalls

@@ -28,8 +28,9 @@ function findHostsInText(text: string, source: string): readonly HostReference[]
     const after = text.slice(index + host.length, index + host.length + 3)
     // Skip URL schemes, usernames, keys and path segments.
     if (/^(?:_|=|@|:\D)/.test(after) || /(?:[^/]\/|_)$/.test(before)) continue
-    const isHost =
-      /(?:\/\/|@)$/.test(before) || /^:\d/.test(after) || host.includes('.') || HOST_KEY.test(before)
+    const isInUrl = /(?:\/\/|@)$/.test(before)
+    const precedesPort = /^:\d/.test(after)
+    const isHost = isInUrl || precedesPort || host.includes('.') || HOST_KEY.test(before)
     const isUpstream = UPSTREAM.test(before)
     if ((isHost || isUpstream) && references.get(host)?.isUpstream !== true)
       references.set(host, { host, source, isUpstream })
@@ -104,7 +105,9 @@ export function findHostReferences(
 export function resolveServiceCandidates(host: string, namespace: string): readonly string[] {
   const [first, second, third, ...rest] = host.replace(/\.svc(?:\..*)?$/, '').split('.')
   if (second === undefined) return [`${namespace}/${first}`]
-  if (third === undefined)
-    return [`${second}/${first}`, ...(/-\d+$/.test(first ?? '') ? [`${namespace}/${second}`] : [])]
+  if (third === undefined) {
+    const endsWithOrdinal = /-\d+$/.test(first ?? '')
+    return endsWithOrdinal ? [`${second}/${first}`, `${namespace}/${second}`] : [`${second}/${first}`]
+  }
   return rest.length === 0 ? [`${third}/${second}`] : []
 }

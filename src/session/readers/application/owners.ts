@@ -1,5 +1,6 @@
-// Finds a Pod's workload, which is the top-level owner that a user would have created. Deleted owners still
-// count, so that a Pod stays in the same row of the Application view during garbage collection.
+// Finds a Pod's workload: its top-level owner, excluding a custom resource that owns a built-in workload.
+// Deleted owners still count, so that a Pod stays in the same row of the Application view during garbage
+// collection.
 
 import type { KubeObject, Pod, PodSpec } from '../../../cluster/api/objects.ts'
 import type { PodView } from '../../projections/diagram-state.ts'
@@ -56,9 +57,9 @@ export function findTopOwner(cluster: ClusterIndex, namespace: string, kind: str
 export function findPodOwner(cluster: ClusterIndex, { namespace, name, owner, isDocker }: PodView): Owner {
   const key = `pods/${namespace}/${name}`
   if (isDocker) return { key, kind: 'Container', namespace, name, object: undefined, isDeleted: false }
-  const [kind = 'Node', ownerName = ''] = owner?.split('/') ?? []
-  // A static Pod belongs to its Node.
-  return kind === 'Node'
+  const [kind, ownerName = ''] = owner?.split('/') ?? []
+  // A bare Pod is its own workload. So is a mirror Pod, whose owner is a Node.
+  return kind === undefined || kind === 'Node'
     ? findTopOwner(cluster, namespace, 'Pod', name)
     : findTopOwner(cluster, namespace, kind, ownerName)
 }

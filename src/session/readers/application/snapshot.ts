@@ -33,6 +33,9 @@ const exists = (objects: ClusterView['objects'], key: string): boolean =>
  * Returns false for preinstalled system workloads and Services. Objects that the user adds to kube-system are
  * still drawn.
  */
-export const isUserObject = ({ initialObjects }: ApplicationSnapshot, key: string): boolean =>
-  key !== 'services/default/kubernetes' &&
-  !(key.split('/')[1]?.startsWith('kube-') && exists(initialObjects, key))
+export function isUserObject({ initialObjects }: ApplicationSnapshot, key: string): boolean {
+  if (key === 'services/default/kubernetes') return false
+  const [, namespace = ''] = key.split('/')
+  const isPreinstalled = namespace.startsWith('kube-') && exists(initialObjects, key)
+  return !isPreinstalled
+}

@@ -151,9 +151,10 @@ function describeChildren(snapshot: ApplicationSnapshot, owner: Owner): readonly
 
 const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash']
 
-const isRollingOut = (pods: readonly KubeObject[]): boolean =>
-  new Set(pods.map(({ metadata: { labels = {} } }) => REVISION_LABELS.map((label) => labels[label]).join()))
-    .size > 1
+const revisionOf = ({ metadata: { labels = {} } }: KubeObject): string =>
+  REVISION_LABELS.map((label) => labels[label]).join()
+
+const isRollingOut = (pods: readonly KubeObject[]): boolean => new Set(pods.map(revisionOf)).size > 1
 
 function getUpdatedReplicas({ object }: Owner): number {
   const { status = {} } = (object ?? {}) as { readonly status?: Readonly<Record<string, number | undefined>> }

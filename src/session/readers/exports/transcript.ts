@@ -20,7 +20,8 @@ export function buildTranscript(session: Session): string {
   const milestoneNames = milestonesBySeq(branch)
   const sections: Section[] = [{ title: 'begins', lines: new Map() }]
   for (let index = branch.lengthAt(start); index < recording.length; index++) {
-    const row = branch.isFollowed(index) ? rowAt(recording, index, milestoneNames) : undefined
+    const isShownInPlayback = branch.isFollowed(index)
+    const row = isShownInPlayback ? rowAt(recording, index, milestoneNames) : undefined
     if (row === undefined) continue
     if (row.milestone !== null)
       sections.push({ title: `${row.milestone}, ${formatRoundedTime(row.at - start)}`, lines: new Map() })

@@ -5,6 +5,10 @@ import type { Pod } from '../../../../cluster/api/objects.ts'
 import type { SessionBackend } from '../../../../entrypoints/backend/session-backend.ts'
 import type { Caption, WalkthroughView } from '../../../protocol/walkthrough-view.ts'
 
+/** How long a failed request counts against the claim that every request is served. */
+const RECENT_FAILURE_SECONDS = 3
+/** An invalid value, or the gap left by an empty one: two spaces, or a space before punctuation. */
+const BROKEN_INTERPOLATION = 'undefined|null|NaN|Infinity|  | [.,]'
 const HOST = '(?:node|etcd|control-plane)-\\d+'
 const HOSTS = `${HOST}(?:(?:, | and )${HOST})*`
 
@@ -56,13 +60,14 @@ function listClaims(backend: SessionBackend): readonly Claim[] {
   const routedNodes = pods.flatMap(({ name, node }) => (routedPods.includes(`default/${name}`) ? [node] : []))
   const isServing = routedNodes.length > 0 && routedNodes.every(isUp)
   const seconds = branch.projections.serviceRequests.at(length).services['default/shop']?.seconds ?? []
-  const hasFailures = seconds.some(({ second, lost }) => lost > 0 && second > now / 1_000_000 - 3)
+  const cutoffSecond = now / 1_000_000 - RECENT_FAILURE_SECONDS
+  const hasFailures = seconds.some(({ second, lost }) => lost > 0 && second > cutoffSecond)
   const isTainted = (name: string): boolean =>
     diagram.nodes.get(name)?.taints.some((taint) => taint.endsWith('NoExecute')) === true
   const podsOn = (node: string) =>
     diagram.pods.values().filter((pod) => pod.node === node && pod.existsInApi && pod.namespace === 'default')
   return [
-    ['undefined|null|NaN|Infinity|  | [.,]', () => false],
+    [BROKEN_INTERPOLATION, () => false],
     [`(${HOSTS}) (?:is|are) off`, (list) => !split(list).some(isUp)],
     [`(${HOST}) is (?:on again|back)`, isUp],
     [`Power on (${HOST})`, (host) => !isUp(host)],

@@ -44,7 +44,7 @@ const POD_CREATING_ACTIONS =
 
 /**
  * Bounds memory, because the index retains events that the recording would drop. Above this many objects, the
- * only additional Pod tracked is `requestedPod`.
+ * only newly created Pod that is tracked is `requestedPod`. `addExisting` ignores this limit.
  */
 const MAX_OBJECTS = 5_000
 /** How far to follow a message's causes when looking for the event that identifies its object. */
@@ -91,7 +91,8 @@ export class ObjectIndex {
 
   /**
    * @param requestedPod A Pod, as `namespace/name`, that is tracked even if the index is full.
-   * @param tracksInfrastructure False to ignore Nodes and EndpointSlices.
+   * @param tracksInfrastructure False to ignore Nodes, EndpointSlices and any object first seen by
+   * `addExisting`.
    */
   constructor(recording: Recording, requestedPod: string | null, tracksInfrastructure: boolean) {
     this.recording = recording
@@ -171,7 +172,8 @@ export class ObjectIndex {
     const existing = name === '' ? undefined : this.findLatest(kind, `${namespace}/${name}`)
     if (existing !== undefined && isRelevantWrite(existing, event, subresource)) existing.requests.push(event)
     // An object is created by a POST to its collection, or by a server-side apply PATCH to its name.
-    const isCreation = subresource === '' && method === (name === '' ? 'POST' : 'PATCH')
+    const createMethod = name === '' ? 'POST' : 'PATCH'
+    const isCreation = subresource === '' && method === createMethod
     if (existing === undefined && isCreation && !INFRASTRUCTURE_KINDS.has(kind))
       this.addObject(event, { kind, namespace, name }, asObject(body))
   }
@@ -276,11 +278,12 @@ export class ObjectIndex {
 
   private addCall(event: Delivery): void {
     const { name, pod } = parseRuntimeCall(event)
-    if (name === 'StartContainer')
-      this.findInCauses(event, (cause) =>
+    if (name === 'StartContainer') {
+      const object = this.findInCauses(event, (cause) =>
         'uid' in cause ? this.byUid.get(cause.uid) : undefined,
-      )?.calls.push(event)
-    else if (pod !== '') this.findLatest('Pod', pod)?.calls.push(event)
+      )
+      object?.calls.push(event)
+    } else if (pod !== '') this.findLatest('Pod', pod)?.calls.push(event)
   }
 
   private findInCauses(
@@ -330,17 +333,17 @@ export class ObjectIndex {
   }
 
   private addVersion(object: TrackedObject, event: StorageEvent): void {
-    const [before, after] = [asObject(object.versions.at(-1)?.object), asObject(event.object)]
+    const lastIndexed = asObject(object.versions.at(-1)?.object)
     if (event.op === 'delete') object.deletedAt = event.at
-    if (object.versions.length === 0) {
+    const isFirstVersion = object.versions.length === 0
+    if (!isFirstVersion && !isRelevantUpdate(object.kind, lastIndexed, event)) return
+    if (isFirstVersion) {
       const key = keyOf(object.kind, `${object.namespace}/${object.name}`)
       this.byName.set(key, [...(this.byName.get(key) ?? []), object])
-    } else if (WORKLOAD_KINDS.has(object.kind)) {
-      if (event.op !== 'put' || !requiresNewPods(asObject(event.previous), after)) return
+    } else if (WORKLOAD_KINDS.has(object.kind))
       this.addOrigin(event.at, object, object.requests.at(-1)?.from === 'kubectl')
-    } else if (object.kind === 'Node' && !changesNodeHealth(before, after)) return
-    const node = after.spec?.nodeName
-    if (node !== undefined && before.spec?.nodeName === undefined)
+    const node = asObject(event.object).spec?.nodeName
+    if (node !== undefined && lastIndexed.spec?.nodeName === undefined)
       this.podsByNode.set(node, [...(this.podsByNode.get(node) ?? []), object])
     object.versions.push(event)
   }
@@ -358,7 +361,9 @@ function isRelevantWrite(
   subresource: string,
 ): boolean {
   if (WORKLOAD_KINDS.has(kind)) return subresource !== 'status' && message.request.method !== 'DELETE'
-  return kind !== 'Node' || !from.endsWith('/kubelet') || !isReady(asObject(versions.at(-1)?.object))
+  const isReadyNodeHeartbeat =
+    kind === 'Node' && from.endsWith('/kubelet') && isReady(asObject(versions.at(-1)?.object))
+  return !isReadyNodeHeartbeat
 }
 
 function isRelevantPut({ kind, versions }: TrackedObject, value: ApiObject): boolean {
@@ -366,7 +371,17 @@ function isRelevantPut({ kind, versions }: TrackedObject, value: ApiObject): boo
   if (kind === 'Node') return changesNodeHealth(stored, value)
   if (!WORKLOAD_KINDS.has(kind)) return true
   const generation = value.metadata?.generation
-  return generation !== stored.metadata?.generation && generation !== value.status?.observedGeneration
+  // Not every generation is indexed, so a mere status update can also differ from `stored` in its generation.
+  const isAlreadyObserved = generation === value.status?.observedGeneration
+  return generation !== stored.metadata?.generation && !isAlreadyObserved
+}
+
+function isRelevantUpdate(kind: string, lastIndexed: ApiObject, event: StorageEvent): boolean {
+  const updated = asObject(event.object)
+  if (kind === 'Node') return changesNodeHealth(lastIndexed, updated)
+  if (!WORKLOAD_KINDS.has(kind)) return true
+  // Scale-downs aren't indexed, so only `event.previous` is sure to have the previous replica count.
+  return event.op === 'put' && requiresNewPods(asObject(event.previous), updated)
 }
 
 const changesNodeHealth = (before: ApiObject, after: ApiObject): boolean =>
