@@ -20,6 +20,7 @@ export const SHORT_PHRASES: Partial<Phrases<ControllerFact>> = {
   'report-replicas': ({ current, desired }) => formatDesiredAndCurrent(desired, current),
   'report-rollout': ({ updated, desired }) =>
     text(`${updated}/${desired} up-to-date`, `${updated}/${desired} 已更新`),
+  // The StatefulSet controller's status update.
   'report-ordinals': ({ ready, desired }) => text(`${ready}/${desired} ready`, `${ready}/${desired} 就绪`),
   'report-daemon-pods': ({ ready, desired }) => text(`${ready}/${desired} ready`, `${ready}/${desired} 就绪`),
   'create-job-pods': ({ succeeded, desired }) =>
