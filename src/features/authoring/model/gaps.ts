@@ -33,14 +33,10 @@ export interface Gap {
 }
 
 function findSettleTime(from: number, until: number, updateTimes: readonly number[]): number {
+  const latestUpdateTime = Math.min(until - 1, from + MAX_SETTLE_MICROS)
   let settledAt = from
   for (const at of updateTimes)
-    if (
-      at > settledAt &&
-      at <= Math.min(until - 1, from + MAX_SETTLE_MICROS) &&
-      at - settledAt <= MAX_UPDATE_PAUSE_MICROS
-    )
-      settledAt = at
+    if (at > settledAt && at <= latestUpdateTime && at - settledAt <= MAX_UPDATE_PAUSE_MICROS) settledAt = at
   return Math.min(until, settledAt + SECOND)
 }
 
@@ -97,16 +93,15 @@ export function computeGaps(recording: SessionRecording): readonly Gap[] {
  */
 export function formatWaitDurations(from: number, until: number, unit: number): readonly string[] {
   const durations: string[] = []
-  for (
-    let remainingMicros = (Math.round(until / unit) - Math.round(from / unit)) * unit;
-    remainingMicros > 0;
-    remainingMicros -= LIMITS.waitMicros
-  )
-    durations.push(
-      formatDuration(Math.min(remainingMicros, LIMITS.waitMicros))
-        .replace(/(?<=[hm])0s$/, '')
-        .replace(/h0m$/, 'h')
-        .replace(/^(\d+)µs$/, (_, micros) => `${micros / 1_000}ms`),
-    )
+  const totalMicros = (Math.round(until / unit) - Math.round(from / unit)) * unit
+  for (let remainingMicros = totalMicros; remainingMicros > 0; remainingMicros -= LIMITS.waitMicros)
+    durations.push(formatCompactDuration(Math.min(remainingMicros, LIMITS.waitMicros)))
   return durations
 }
+
+/** Drops trailing zero units (`1h0m0s` becomes `1h`), and writes microseconds as milliseconds. */
+const formatCompactDuration = (durationMicros: number): string =>
+  formatDuration(durationMicros)
+    .replace(/(?<=[hm])0s$/, '')
+    .replace(/h0m$/, 'h')
+    .replace(/^(\d+)µs$/, (_, micros) => `${micros / 1_000}ms`)

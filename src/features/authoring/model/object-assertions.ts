@@ -49,6 +49,7 @@ function findChangedPaths(
 ): readonly FieldPath[] {
   if (deepEqual(before, after) || GENERATED_FIELDS.test(path.join('.'))) return []
   const areObjects = [before, after].every((value) => value === undefined || isJsonObject(value))
+  // Taints are always treated as a single field, so that `buildTaintMatcher` can filter them.
   const areComparableArrays =
     isJsonArray(before) && isJsonArray(after) && before.length === after.length && path.at(-1) !== 'taints'
   if (!areObjects && !areComparableArrays) return [path]
@@ -76,7 +77,8 @@ function pickFields(
   currentPath: FieldPath = [],
 ): unknown {
   if (value === undefined || paths.length === 0) return undefined
-  if (paths.some(({ length }) => length === 0)) {
+  const isSelected = paths.some(({ length }) => length === 0)
+  if (isSelected) {
     if (currentPath.join('.') === 'spec.taints' && isJsonArray(value)) return buildTaintMatcher(value)
     return TIMESTAMP_FIELDS.test(currentPath.join('.')) ? new RawCode('expect.any(String)') : value
   }
@@ -89,9 +91,9 @@ function pickFields(
   if (isJsonArray(value)) {
     const items = value.map((item, index) => pickChild(String(index), item))
     const isEmpty = items.every((item) => item === undefined)
-    return isEmpty
-      ? undefined
-      : items.map((item, index) => item ?? (isJsonObject(value[index]) ? {} : value[index]))
+    if (isEmpty) return undefined
+    // `toMatchObject` compares array lengths, so unselected items need a stand-in that matches.
+    return items.map((item, index) => item ?? (isJsonObject(value[index]) ? {} : value[index]))
   }
   const members = Object.entries(isJsonObject(value) ? value : {}).map(([key, member]) => [
     key,
@@ -116,7 +118,8 @@ function findModifiedObjects(
   { actions, end, clusterAt }: SessionRecording,
 ): readonly ModifiedObject[] {
   const modifiedObjects = new Map<string, ModifiedObject>()
-  for (let index = trace.lengthAt((actions[0]?.at ?? end) - 1); index < trace.lengthAt(end); index++) {
+  const startIndex = trace.lengthAt((actions[0]?.at ?? end) - 1)
+  for (let index = startIndex; index < trace.lengthAt(end); index++) {
     const response = trace.event(index)
     if (response?.type !== 'response' || !('to' in response) || response.to !== 'kubectl') continue
     const request = trace.findRequest(response)

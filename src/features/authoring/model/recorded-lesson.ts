@@ -25,6 +25,10 @@ import { computeGaps, formatWaitDurations, SECOND } from './gaps.ts'
 import type { SessionRecording } from './recording.ts'
 import { recordSession } from './recording.ts'
 
+const MICROSECOND = 1
+/** The `settle` time of a scenario file that doesn't specify one. */
+const DEFAULT_SETTLE = '20s'
+
 /**
  * Timing modes, ordered from most readable to most accurate. `brief` omits the user's think time and lets
  * each step settle. `seconds` and `exact` preserve every gap between actions, to the second or microsecond.
@@ -47,13 +51,13 @@ function buildGapOperations(
   const buildWaits = (start: number, end: number): DraftOperation[] => {
     // A step begins a microsecond after the one before it has ended.
     const durations = isExact
-      ? formatWaitDurations(start + 1, end, 1)
+      ? formatWaitDurations(start + 1, end, MICROSECOND)
       : formatWaitDurations(start, end, SECOND)
     return (durations.length > 0 ? durations : [isExact ? '0s' : '1s']).map((wait) => ({ wait }))
   }
   const endTimes = [settledAt, ...splitTimes]
   const preservesDuration = timing !== 'brief' || gap.isTimeSensitive
-  if (preservesDuration) endTimes[splitTimes.length] = until
+  if (preservesDuration) endTimes[endTimes.length - 1] = until
   // An unhealthy cluster may never settle, so the step needs an explicit wait.
   const waitsUntilSettled = !preservesDuration && !recording.isUnhealthyAt(until - 1)
   const operation = isBackground ? { ...action.operation, background: true } : action.operation
@@ -98,11 +102,9 @@ function buildDraft(
   const { controlPlanes, etcd, ...otherTopology } = scenario.topology
   const canExtendSettleTime =
     scenario.prepare.length === 0 && settledAt + idleMicros - bootedAt <= LIMITS.settleMicros
-  const [settle = '20s'] = formatWaitDurations(
-    bootedAt,
-    settledAt + (canExtendSettleTime ? idleMicros : 0),
-    1,
-  )
+  const settleUntil = settledAt + (canExtendSettleTime ? idleMicros : 0)
+  const [settle = DEFAULT_SETTLE] = formatWaitDurations(bootedAt, settleUntil, MICROSECOND)
+  // Omit the fields that have their default value.
   return {
     name: 'my-lesson',
     title: '',
@@ -112,7 +114,7 @@ function buildDraft(
       ...(etcd === 3 ? {} : { etcd }),
       ...(controlPlanes === 1 ? {} : { controlPlanes }),
     },
-    ...(settle === '20s' ? {} : { settle }),
+    ...(settle === DEFAULT_SETTLE ? {} : { settle }),
     ...(scenario.prepare.length === 0 ? {} : { prepare: scenario.prepare }),
     steps,
   }
@@ -185,8 +187,11 @@ export function recordLesson(session: Session, lazyCode: LazyCode): RecordedLess
   }
   if (!session.branch.world.scale.logsAllEvents) return recordWithTiming('seconds')
   const attempts: RecordedLesson[] = []
-  for (const timing of TIMINGS)
-    if (attempts.at(-1)?.different.length !== 0) attempts.push(recordWithTiming(timing))
+  for (const timing of TIMINGS) {
+    const attempt = recordWithTiming(timing)
+    if (attempt.different.length === 0) return attempt
+    attempts.push(attempt)
+  }
   return attempts.reduce((best, attempt) =>
     attempt.different.length < best.different.length ? attempt : best,
   )

@@ -119,9 +119,9 @@ function mayDropRequests({ actions, clusterAt, end }: SessionRecording, since: n
       .diagram.pods.values()
       .some(({ uid, namespace, name }) => {
         const pod = objectAt<Pod>(clusterAt(at), `pods/${namespace}/${name}`)
+        const isDeletedOrTerminating = finalPods.get(uid)?.deleting !== false
         return (
-          finalPods.get(uid)?.deleting !== false &&
-          pod?.spec.containers.some(({ lifecycle }) => !lifecycle?.preStop) === true
+          isDeletedOrTerminating && pod?.spec.containers.some(({ lifecycle }) => !lifecycle?.preStop) === true
         )
       })
   return laterActions.some(({ at }) => clusterAt(at).diagram.faults.size > 0 || hasAbruptPodTermination(at))
@@ -138,13 +138,12 @@ function buildRequestAssertions(recording: SessionRecording, variables: Variable
     const [before, after] = [since, end].map((at) => clusterAt(at).serviceRequests.services[service])
     const countSuccesses = (traffic: typeof before): number =>
       traffic?.history.columns.reduce((sum, { ok }) => sum + ok, 0) ?? 0
+    const servedCount = countSuccesses(after) - countSuccesses(before)
     const failedCount = (after?.lost ?? 0) - (before?.lost ?? 0)
     const expectCount = (name: string): string =>
       `expect((await ${variables.lookup(service)}.result()).${name})`
     return [
-      ...(countSuccesses(after) - countSuccesses(before) >= MIN_RELIABLE_REQUEST_COUNT
-        ? [`${expectCount('served')}.toBeGreaterThan(0)`]
-        : []),
+      ...(servedCount >= MIN_RELIABLE_REQUEST_COUNT ? [`${expectCount('served')}.toBeGreaterThan(0)`] : []),
       ...(failedCount >= MIN_RELIABLE_REQUEST_COUNT ? [`${expectCount('failed')}.toBeGreaterThan(0)`] : []),
       ...(failedCount === 0 && !mayDropRequests(recording, since)
         ? [`${expectCount('failed')}.toBe(0)`]

@@ -128,9 +128,11 @@ function buildShellActions(branch: Branch, inputs: readonly ConvertedInput[]): r
       return [{ at: input.at, end: input.at, operation: { interrupt: true }, hasFailed: false }]
     if (input.kind === 'saved') {
       files.set(input.name, input.text)
+      const isReferencedLater = inputs
+        .slice(index)
+        .some((next) => next.kind === 'line' && referencesFile(next.line, input.name))
       // A file that no command references may still be read by a script, so attach it to the next command.
-      if (!inputs.slice(index).some((next) => next.kind === 'line' && referencesFile(next.line, input.name)))
-        unreferencedFiles.push(input.name)
+      if (!isReferencedLater) unreferencedFiles.push(input.name)
     }
     if (input.kind !== 'line') return []
     // The page sends all of its files with every command. An unchanged file must not overwrite a version
@@ -187,7 +189,8 @@ export function recordSession(session: Session, since = session.start): SessionR
     const { at, command } = stamped
     const operation = toDraftOperation(branch, stamped)
     if (operation === undefined) continue
-    if ('en' in operation)
+    const isOmissionReason = 'en' in operation
+    if (isOmissionReason)
       omittedActions.push({ what: actionLabel(command, branch)?.en ?? command.do, why: operation })
     else actions.push({ at, end: at, operation, hasFailed: false })
   }

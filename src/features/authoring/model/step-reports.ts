@@ -18,18 +18,17 @@ function collectCommandResults(branch: Branch, chapter: string): StepReport['com
   )
   const laterCommands = chapterIndex < 0 ? [] : branch.commands.slice(chapterIndex + 1)
   const nextChapterIndex = laterCommands.findIndex(({ command }) => command.do === 'chapter')
-  return (nextChapterIndex < 0 ? laterCommands : laterCommands.slice(0, nextChapterIndex)).flatMap(
-    (stamped) => {
-      if (stamped.command.do !== 'kubectl' || stamped.command.line === INTERRUPT) return []
-      const output = findCommandOutput(branch, stamped)
-      output.update()
-      const { exitCode, stderr, stdout } = output
-      const errors = exitCode === 0 ? '' : stderr.trim()
-      const lines = errors === '' ? stdout.trim().split('\n') : errors.split('\n').slice(-1)
-      const visibleLines = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), '…'] : lines
-      return [{ exitCode, excerpt: visibleLines.map((line) => line.slice(0, MAX_LINE_LENGTH)).join('\n') }]
-    },
-  )
+  const chapterCommands = nextChapterIndex < 0 ? laterCommands : laterCommands.slice(0, nextChapterIndex)
+  return chapterCommands.flatMap((stamped) => {
+    if (stamped.command.do !== 'kubectl' || stamped.command.line === INTERRUPT) return []
+    const output = findCommandOutput(branch, stamped)
+    output.update()
+    const { exitCode, stderr, stdout } = output
+    const errors = exitCode === 0 ? '' : stderr.trim()
+    const lines = errors === '' ? stdout.trim().split('\n') : errors.split('\n').slice(-1)
+    const visibleLines = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), '…'] : lines
+    return [{ exitCode, excerpt: visibleLines.map((line) => line.slice(0, MAX_LINE_LENGTH)).join('\n') }]
+  })
 }
 
 /**
@@ -40,17 +39,15 @@ export function collectStepReports(session: Session): readonly StepReport[] | nu
   const { scenario, script, branch } = session
   if (branch.hasLeftScript) return null
   const eventLimit = branch.recording.length + EVENTS_PER_CALL
-  session.runChaptersUntil(
-    () => false,
-    () => branch.recording.length > eventLimit,
-  )
+  const shouldYield = (): boolean => branch.recording.length > eventLimit
+  session.runChaptersUntil(() => false, shouldYield)
   const firstPendingIndex = scenario.chapters.findIndex(
     ({ id, do: operations }) => operations.length > 0 && script.resultOf(branch, id) === undefined,
   )
-  return (firstPendingIndex < 0 ? scenario.chapters : scenario.chapters.slice(0, firstPendingIndex)).map(
-    ({ id }) => ({
-      commands: collectCommandResults(branch, id),
-      error: script.resultOf(branch, id)?.failures[0]?.text ?? null,
-    }),
-  )
+  const finishedChapters =
+    firstPendingIndex < 0 ? scenario.chapters : scenario.chapters.slice(0, firstPendingIndex)
+  return finishedChapters.map(({ id }) => ({
+    commands: collectCommandResults(branch, id),
+    error: script.resultOf(branch, id)?.failures[0]?.text ?? null,
+  }))
 }

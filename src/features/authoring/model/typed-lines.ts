@@ -138,13 +138,16 @@ function convertEdit(
     if (patches.length > 0) return [toCommandInput({ ...last, files: {} }, patches.join('\n'))]
     return omitLine(first, /\s--edit\b/.test(first.line) ? NO_PATCH_REASON : NOT_SAVED_REASON)
   }
-  const savedText = last === first ? undefined : last.files[fileName]
-  const rest = first.line.replace(EDITOR_COMMAND, '')
+  const isEditorOpen = last === first
+  const savedText = isEditorOpen ? undefined : last.files[fileName]
+  const chainedCommand = first.line.replace(EDITOR_COMMAND, '')
   const quitsWithoutSaving = last.line.startsWith('q')
   const isSaved = savedText !== undefined && !quitsWithoutSaving
   return [
     ...(isSaved ? [{ kind: 'saved', at: last.at, name: fileName, text: savedText } as const] : []),
-    ...(rest === '' || last === first ? [] : [toCommandInput({ ...last, files: {} }, rest)]),
+    ...(chainedCommand === '' || isEditorOpen
+      ? []
+      : [toCommandInput({ ...last, files: {} }, chainedCommand)]),
   ]
 }
 
