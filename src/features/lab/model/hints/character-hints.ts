@@ -16,7 +16,9 @@ const copiedPrompt: CommandHint = {
   find(input) {
     const { argv } = input
     const index = argv.findIndex((arg, i) => i > 0 && PROMPT.test(argv[i - 1] ?? '') && /^\w/.test(arg))
-    if (index < 0 || !argv.slice(0, index).every((arg) => /[^\w-]/.test(arg))) return null
+    // Each word of a prompt, such as `[root@host ~]#`, contains punctuation.
+    const isPromptOnly = argv.slice(0, index).every((arg) => /[^\w-]/.test(arg))
+    if (index < 0 || !isPromptOnly) return null
     const prompt = argv[index - 1] ?? ''
     return suggestCorrection(
       text(
@@ -55,6 +57,7 @@ const ASCII_REPLACEMENTS: Readonly<Record<string, string>> = {
 const DASHES = /^[-–—―−－]*[–—―−－][-–—―−－]*(?=(\w*)|$)/
 const LOOKALIKE_CHARACTER = /[“”„‘’，、。　\u00a0《》【】￥–—―−\uff01-\uff5e]/
 
+/** A leading dash becomes `-` before a short flag and `--` otherwise. A plain word loses its quotes. */
 function toAscii(arg: string): string {
   const withHyphens = arg.replace(DASHES, (_dashes, name: string) =>
     name.length === 1 || name === 'it' ? '-' : '--',
@@ -130,7 +133,9 @@ const straySpaces: CommandHint = {
       (arg, index) => index < flagsEnd && arg.startsWith('=') && /^--\w/.test(argv[index - 1] ?? ''),
     )
     if (kubectl === null || (hyphenIndex < 0 && equalsIndex < 0)) return null
-    const isStandaloneEquals = argv[equalsIndex] === '='
+    const flagIndex = equalsIndex - 1
+    // `--replicas = 5` has three parts, and `--replicas =5` has two.
+    const partCount = argv[equalsIndex] === '=' ? 3 : 2
     return suggestCorrection(
       text('There’s an extra space inside the flag.', '多了一个空格：参数要连着写。'),
       text(
@@ -140,9 +145,9 @@ const straySpaces: CommandHint = {
       hyphenIndex >= 0
         ? input.withSplicedArgs(hyphenIndex, 2, `-${rawArgv[hyphenIndex + 1]}`)
         : input.withSplicedArgs(
-            equalsIndex - 1,
-            isStandaloneEquals ? 3 : 2,
-            rawArgv.slice(equalsIndex - 1, equalsIndex + (isStandaloneEquals ? 2 : 1)).join(''),
+            flagIndex,
+            partCount,
+            rawArgv.slice(flagIndex, flagIndex + partCount).join(''),
           ),
     )
   },

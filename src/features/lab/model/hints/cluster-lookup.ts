@@ -144,6 +144,7 @@ export class ClusterLookup {
       candidates.map((candidate) => candidate.name),
     )
     if (nearestName !== null) return this.findByName(nearestName, resources)
+    // The stem ends at the last hyphen that follows a letter, such as `web` in `web-1`.
     const [stem = ''] = /^.*[a-z](?=-)/i.exec(name) ?? []
     const prefixMatches = candidates.filter(
       (candidate) =>

@@ -7,6 +7,7 @@ import { findClosestMatch } from './fuzzy-match.ts'
 import type { CommandHint, TypedCommand } from './hint.ts'
 import { suggestCorrection } from './hint.ts'
 
+/** Captures the parts of `[namespace/]pod:path`. */
 const REMOTE_PATH = /^(?:([^/:]+)\/)?([^/:]+):(.*)$/
 
 /** Returns the indexes of the path arguments of `kubectl cp`, or an empty array for other commands. */
@@ -28,6 +29,7 @@ function parsePodPrefix(
   cluster: ClusterLookup,
 ): { readonly pod: ClusterObject; readonly path: string } | null {
   const parts = arg.split('/')
+  // The Pod's name is the first segment, or the second if a namespace precedes it.
   for (const count of [1, 2]) {
     const [object] = cluster.findByName(parts[count - 1] ?? '', ['pods', 'deployments', 'statefulsets'])
     const [pod] = object === undefined ? [] : cluster.findPods(object)
@@ -91,7 +93,7 @@ const wrongPodName: CommandHint = {
   find(input, cluster) {
     const index = getPathArgIndexes(input).find((pathIndex) => isRemote(input.argv[pathIndex] ?? ''))
     const [, pathNamespace, name = '', path = ''] = REMOTE_PATH.exec(input.argv[index ?? -1] ?? '') ?? []
-    const namespaceFlag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const namespaceFlag = input.findFlag('namespace')
     const namespace = pathNamespace ?? namespaceFlag?.value ?? cluster.namespace
     const podExists = cluster
       .findByName(name, ['pods'])
@@ -99,17 +101,15 @@ const wrongPodName: CommandHint = {
     const [object] = podExists ? [] : cluster.findByFuzzyName(name)
     const [pod] = object === undefined ? [] : cluster.findPods(object)
     if (index === undefined || object === undefined || pod === undefined) return null
+    const namespacePrefix =
+      pod.namespace === (namespaceFlag?.value ?? cluster.namespace) ? '' : `${pod.namespace}/`
     return suggestCorrection(
       explainWrongPod(name, object, pod),
       text(
         'Files are copied from or to one container, so `cp` needs the name of a single Pod: `pod:path`, or `namespace/pod:path`.',
         '文件只能和某一个容器互相复制，所以 `cp` 要写 Pod 的名字：`pod:路径`，或者 `命名空间/pod:路径`。',
       ),
-      input.withSplicedArgs(
-        index,
-        1,
-        `${pod.namespace === (namespaceFlag?.value ?? cluster.namespace) ? '' : `${pod.namespace}/`}${pod.name}:${path}`,
-      ),
+      input.withSplicedArgs(index, 1, `${namespacePrefix}${pod.name}:${path}`),
     )
   },
 }
@@ -150,7 +150,9 @@ const missingDestination: CommandHint = {
       )
     const isDirectory = destination === '' || /^\.{1,2}$|\/$/.test(destination)
     if (basename(path) === '' || !isDirectory) return null
-    const localPath = `${destination === '.' || destination === './' ? '' : destination.replace(/([^/])$/, '$1/')}${basename(path)}`
+    const directoryPrefix =
+      destination === '.' || destination === './' ? '' : destination.replace(/([^/])$/, '$1/')
+    const localPath = `${directoryPrefix}${basename(path)}`
     return suggestCorrection(
       text(`Specify the local file name: \`${localPath}\`.`, `要写明本地文件名：\`${localPath}\`。`),
       text(

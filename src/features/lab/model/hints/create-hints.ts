@@ -13,6 +13,9 @@ import { suggestCorrection } from './hint.ts'
 import { inferPort } from './ports.ts'
 import { findUnusedName, parseRunOptions, sanitizeName } from './target.ts'
 
+/** The shortest argument that counts as an abbreviated resource type. */
+const MIN_PREFIX_LENGTH = 4
+
 const CREATE_SUBCOMMANDS = COMMANDS.find(({ name }) => name === 'create')?.subcommands ?? []
 const CREATABLE_TYPES = CREATE_SUBCOMMANDS.flatMap(({ name, aliases = [] }) => [name, ...aliases])
 
@@ -98,7 +101,9 @@ const invalidCreateType: CommandHint = {
         explanation: MANIFEST_EXPLANATION,
         suggestions: suggest([...arg.split('/').slice(1), ...rest], cluster),
       }
-    const prefixMatch = CREATABLE_TYPES.find((candidate) => arg.length > 3 && candidate.startsWith(arg))
+    const prefixMatch = CREATABLE_TYPES.find(
+      (candidate) => arg.length >= MIN_PREFIX_LENGTH && candidate.startsWith(arg),
+    )
     const nearestType =
       resource === ''
         ? (findClosestMatch(arg, CREATABLE_TYPES) ?? prefixMatch)
@@ -286,7 +291,7 @@ function suggestExpose(name: string, cluster: ClusterLookup): HintResult | null 
 }
 
 const VALID_NAME = /^[a-z\d]([-a-z\d.]*[a-z\d])?$/
-const NAMING_COMMAND = /^(run|create .*|expose)$/
+const NAMING_COMMAND = /^(run|create .*)$/
 
 /** Suggests a valid replacement for a name such as `Web_App`. */
 const invalidName: CommandHint = {
@@ -296,13 +301,7 @@ const invalidName: CommandHint = {
     const { kubectl, argv } = input
     const index = kubectl?.argIndexes[0]
     const name = index === undefined ? '' : (argv[index] ?? '')
-    if (
-      index === undefined ||
-      !NAMING_COMMAND.test(kubectl?.path ?? '') ||
-      kubectl?.path === 'expose' ||
-      VALID_NAME.test(name)
-    )
-      return null
+    if (index === undefined || !NAMING_COMMAND.test(kubectl?.path ?? '') || VALID_NAME.test(name)) return null
     return suggestCorrection(
       text(
         'This name isn’t valid. Use lowercase letters and digits, with optional hyphens between them.',

@@ -113,18 +113,18 @@ const misspelledOutputFormat: CommandHint = {
   name: 'output-format',
   outputPattern: /output format/,
   find(input) {
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'output')
+    const flag = input.findFlag('output')
     const format = flag?.value ?? ''
-    const intendedFormat =
-      format === 'yml' ? 'yaml' : FORMATS.includes(format) ? null : findClosestMatch(format, FORMATS)
-    if (flag === undefined || intendedFormat === null || /[=]/.test(format)) return null
+    if (FORMATS.includes(format)) return null
+    const intendedFormat = format === 'yml' ? 'yaml' : findClosestMatch(format, FORMATS)
+    if (flag === undefined || intendedFormat === null || format.includes('=')) return null
     return suggestCorrection(
       text(`The format is called \`${intendedFormat}\`.`, `这种格式叫 \`${intendedFormat}\`。`),
       text(
         'Common formats are `wide`, `yaml`, `json` and `name`.',
         '常用的有 `wide`、`yaml`、`json` 和 `name`。',
       ),
-      input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-o', intendedFormat),
+      input.withReplacedFlag(flag, '-o', intendedFormat),
     )
   },
 }
@@ -134,7 +134,7 @@ const lineCountAsNamespace: CommandHint = {
   name: 'lines-not-namespace',
   outputPattern: /not found/i,
   find(input) {
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const flag = input.findFlag('namespace')
     if (input.kubectl?.path !== 'logs' || flag === undefined || !/^\d+$/.test(flag.value ?? '')) return null
     return suggestCorrection(
       text(
@@ -145,7 +145,7 @@ const lineCountAsNamespace: CommandHint = {
         '`-n` is a global kubectl flag, although tools such as `tail` use it for a line count.',
         '在 kubectl 的所有命令里，`-n` 都是这个意思，和 tail、docker 不同。',
       ),
-      input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, `--tail=${flag.value}`),
+      input.withReplacedFlag(flag, `--tail=${flag.value}`),
     )
   },
 }
@@ -167,7 +167,7 @@ const invalidSortPath: CommandHint = {
   name: 'sort-path',
   outputPattern: /couldn't find any field/,
   find(input) {
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'sort-by')
+    const flag = input.findFlag('sort-by')
     const sortKey = (flag?.value ?? '').replace(/^\./, '').toLowerCase()
     const path = SORT_FIELDS.find(([aliases]) => aliases.split(' ').includes(sortKey))?.[1]
     if (input.kubectl?.path !== 'get' || flag === undefined || path === undefined) return null
@@ -180,7 +180,7 @@ const invalidSortPath: CommandHint = {
         'The columns come from the object’s fields. Use `-o yaml` to find their paths.',
         '列表里的各列来自对象的字段，用 `-o yaml` 可以看到它们的位置。',
       ),
-      input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, `--sort-by=${path}`),
+      input.withReplacedFlag(flag, `--sort-by=${path}`),
     )
   },
 }
@@ -191,7 +191,7 @@ const nameAsLabel: CommandHint = {
   outputPattern: /^No resources found/,
   appliesOnSuccess: true,
   find(input, cluster) {
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'selector')
+    const flag = input.findFlag('selector')
     const name = flag?.value ?? ''
     const [object] = /^[\w-]+$/.test(name)
       ? cluster.findByName(name, ['deployments', 'statefulsets', 'services'])
@@ -207,7 +207,7 @@ const nameAsLabel: CommandHint = {
         'A selector without a value matches every object that has that label key.',
         '只写一个词，是指带有这个键的标签，值不限。',
       ),
-      input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-l', labels),
+      input.withReplacedFlag(flag, '-l', labels),
     )
   },
 }
@@ -223,7 +223,7 @@ const malformedSelector: CommandHint = {
       'Labels are key-value pairs, written as `key=value`.',
       '标签是键值对，写成 `key=value`。',
     )
-    const flag = kubectl.flags.find(({ spec }) => spec?.name === 'selector')
+    const flag = input.findFlag('selector')
     const bareLabelIndex = kubectl.argIndexes.find(
       (index, i) => i > 0 && /^[\w./-]+=[\w.-]+$/.test(argv[index] ?? ''),
     )

@@ -25,8 +25,9 @@ export function findJoinedSeparator(
   if (kubectl === null || kubectl.separatorIndex >= 0 || value !== null || argv[index] !== `--${name}`)
     return null
   const takesProgram = /^(?:exec|run|debug|create (?:job|cronjob|deployment))$/.test(kubectl.path)
-  if (!takesProgram || (kubectl.argIndexes[0] ?? index) >= index || /^(?:it?|ti?|[cn])$/.test(name))
-    return null
+  const followsName = (kubectl.argIndexes[0] ?? index) < index
+  const isShortFlag = /^(?:it?|ti?|[cn])$/.test(name)
+  if (!takesProgram || !followsName || isShortFlag) return null
   const isProgram =
     PROGRAM.test(name) ||
     SHELL.test(name) ||
@@ -47,7 +48,8 @@ export function findLookalikeFlag(input: TypedCommand, { name, index }: ParsedFl
   const { kubectl, rawArgv } = input
   // In `logs web -1` and `logs web -100`, the number is a count of lines.
   const isCount = /^\d+$/.test(name) && (name.length > 1 || rawArgv[index + 1] === undefined)
-  if (kubectl === null || rawArgv[index] !== `-${name}` || isCount || /^[a-z]{3}/i.test(name)) return null
+  const isLongFlagName = /^[a-z]{3}/i.test(name)
+  if (kubectl === null || rawArgv[index] !== `-${name}` || isCount || isLongFlagName) return null
   const character = name.charAt(0)
   const specs = getFlagSpecs(kubectl)
   if (specs.some(({ short }) => short === character)) return null

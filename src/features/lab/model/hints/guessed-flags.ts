@@ -169,7 +169,8 @@ export function correctGuessedFlag(
     if (!names.split(' ').includes(flag.name) || !commandPattern.test(input.kubectl?.path ?? '')) continue
     const replacement = getReplacement(value, cluster, flag.name)
     if (replacement === null) continue
-    const count = value !== '' && flag.value === null ? 2 : 1
+    const hasSeparateValue = value !== '' && flag.value === null
+    const count = hasSeparateValue ? 2 : 1
     const remainingArgs = input.rawArgv.toSpliced(flag.index, count)
     const line =
       replacement[0] === '|'

@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import type { ParsedCommand } from '../../../../tools/shared/parse-commands.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
-import type { ParsedKubectl } from './line-parser.ts'
+import type { ParsedFlag, ParsedKubectl } from './line-parser.ts'
 import { parseKubectlLine } from './line-parser.ts'
 
 /** A command line that probably does what the user intended. */
@@ -69,9 +69,19 @@ export class TypedCommand {
     this.kubectl = values[0] === 'kubectl' || values[0] === 'k' ? parseKubectlLine(values) : null
   }
 
+  /** Finds a kubectl flag by its long name, even if it was typed in its short form. */
+  findFlag(name: string): ParsedFlag | undefined {
+    return this.kubectl?.flags.find(({ spec }) => spec?.name === name)
+  }
+
   /** Returns the full command line with this command replaced by `args`. */
   withArgs(args: readonly string[]): string {
     return `${this.before}${args.join(' ')}${this.after}`
+  }
+
+  /** Returns the full command line with the flag and its value replaced by `args`. */
+  withReplacedFlag({ index, endIndex }: ParsedFlag, ...args: readonly string[]): string {
+    return this.withSplicedArgs(index, endIndex - index + 1, ...args)
   }
 
   /** Returns the full command line with `count` arguments, beginning at `start`, replaced by `args`. */

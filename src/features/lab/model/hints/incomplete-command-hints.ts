@@ -173,7 +173,9 @@ const malformedKeyValue: CommandHint = {
     const { kubectl, argv } = input
     const index = kubectl?.argIndexes.at(-1) ?? 0
     const lastArg = argv[index] ?? ''
-    if (kubectl?.path === 'taint' && /^[\w./-]+=?[\w.-]*[^-]$/.test(lastArg) && kubectl.argIndexes.length > 2)
+    // A trailing hyphen removes a taint, which needs no effect.
+    const lacksEffect = /^[\w./-]+=?[\w.-]*[^-]$/.test(lastArg)
+    if (kubectl?.path === 'taint' && lacksEffect && kubectl.argIndexes.length > 2)
       return suggestCorrection(
         text(
           'A taint also needs an effect, for example `NoSchedule`.',
@@ -194,6 +196,7 @@ const malformedKeyValue: CommandHint = {
         input.withSplicedArgs(index, 1, pair),
       )
     }
+    // The remaining case has four arguments: TYPE NAME KEY VALUE.
     if ((kubectl?.argIndexes.length ?? 0) < 4) return null
     const key = argv[index - 1] ?? ''
     if (getPositionalArgs(input).some((arg) => /=|-$/.test(arg))) return null
@@ -229,7 +232,7 @@ const nameWithAllNamespaces: CommandHint = {
   name: 'name-everywhere',
   outputPattern: /by name across all namespaces/,
   find(input, cluster) {
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'all-namespaces')
+    const flag = input.findFlag('all-namespaces')
     const object = findTargetObject(input, cluster)
     if (flag === undefined || input.kubectl?.path !== 'get' || (input.kubectl?.argIndexes.length ?? 0) < 2)
       return null

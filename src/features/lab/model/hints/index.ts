@@ -78,6 +78,10 @@ export const SYNTAX_HINTS: readonly CommandHint[] = [
   ...INCOMPLETE_COMMAND_HINTS,
 ].filter(({ name }) => !SPOILER_HINT_NAMES.test(name))
 
+const MAX_SUGGESTIONS = 2
+/** The output that hints receive for a suggested command, which hasn't run. */
+const NO_OUTPUT = ''
+
 interface CommandResult {
   /** The command's stderr, or its stdout if stderr is empty. */
   readonly output: string
@@ -112,7 +116,7 @@ export function findHint(
     ...match,
     suggestions: suggestions
       .filter((suggestion, i) => suggestions.findIndex(({ line }) => line === suggestion.line) === i)
-      .slice(0, 2),
+      .slice(0, MAX_SUGGESTIONS),
   }
 }
 
@@ -190,7 +194,7 @@ function findAlreadyExistsHint(
     correctionCount < MAX_CORRECTIONS && suggestion !== undefined;
     correctionCount++
   ) {
-    const nextMatch = findFirstMatch(suggestion.line, cluster, '', hints)
+    const nextMatch = findFirstMatch(suggestion.line, cluster, NO_OUTPUT, hints)
     if (nextMatch?.reportsExistingObject === true) return nextMatch
     suggestion = nextMatch?.suggestions[0]
   }
@@ -207,7 +211,7 @@ function fixRemainingErrors(
 ): readonly Suggestion[] {
   let currentLine = line
   for (let correctionCount = 0; correctionCount < MAX_CORRECTIONS; correctionCount++) {
-    const nextMatch = findFirstMatch(currentLine, cluster, '', hints)
+    const nextMatch = findFirstMatch(currentLine, cluster, NO_OUTPUT, hints)
     if (nextMatch === null)
       return [
         {

@@ -8,9 +8,6 @@ import { findClosestMatch } from './fuzzy-match.ts'
 import type { CommandHint } from './hint.ts'
 import { suggestCorrection } from './hint.ts'
 
-const findFilenameFlag = (input: Parameters<CommandHint['find']>[0]) =>
-  input.kubectl?.flags.find(({ spec }) => spec?.name === 'filename')
-
 const stemOf = (file: string): string => file.replace(/\.\w+$/, '')
 
 const RELATIVE_PATH_EXPLANATION = text(
@@ -22,10 +19,10 @@ const fileNotFound: CommandHint = {
   name: 'no-such-file',
   outputPattern: /the path ".*" does not exist/,
   find(input, { files }, output) {
-    const flag = findFilenameFlag(input)
+    const flag = input.findFlag('filename')
     const name = flag?.value ?? ''
-    if (flag === undefined || name === '' || files.includes(name) || /^https?:|^-$|[*$]/.test(name))
-      return null
+    const isUrlStdinOrPattern = /^https?:|^-$|[*$]/.test(name)
+    if (flag === undefined || name === '' || files.includes(name) || isUrlStdinOrPattern) return null
     const nearestStem = name.includes('/') ? null : findClosestMatch(stemOf(name), files.map(stemOf))
     const intendedFile = files.find((file) => stemOf(file) === nearestStem)
     if (intendedFile !== undefined)
@@ -35,7 +32,7 @@ const fileNotFound: CommandHint = {
           `没有文件 ${name}，但有 ${intendedFile}。`,
         ),
         RELATIVE_PATH_EXPLANATION,
-        input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-f', intendedFile),
+        input.withReplacedFlag(flag, '-f', intendedFile),
       )
     // The user may have created the file in the terminal, so only kubectl's output can confirm that it is
     // missing.
@@ -136,16 +133,9 @@ const wrongVersion: CommandHint = {
   find(_input, _cluster, output) {
     const [, kind = '', version = ''] =
       /no matches for kind "([^"]*)" in version "([^"]*)"/.exec(output) ?? []
-    const kindInfo =
-      KINDS.all.find((candidate) => candidate.kind === kind) ??
-      KINDS.all.find(
-        (candidate) =>
-          candidate.kind ===
-          findClosestMatch(
-            kind,
-            KINDS.all.map((info) => info.kind),
-          ),
-      )
+    const kindNames: readonly string[] = KINDS.all.map((info) => info.kind)
+    const intendedKind = kindNames.includes(kind) ? kind : findClosestMatch(kind, kindNames)
+    const kindInfo = KINDS.all.find((info) => info.kind === intendedKind)
     if (kind === '' || kindInfo === undefined) return null
     const correctVersion = apiVersionOf(kindInfo)
     return suggestCorrection(

@@ -2,6 +2,7 @@
 // namespace, or was deleted.
 
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { COMMON_RESOURCES, ROLLOUT_RESOURCES, resolveResource } from './cluster-lookup.ts'
@@ -188,7 +189,7 @@ const unknownNamespace: CommandHint = {
   appliesOnSuccess: true,
   find(input, cluster) {
     const { kubectl } = input
-    const flag = kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const flag = input.findFlag('namespace')
     const name = flag?.value ?? ''
     if (flag === undefined || name === '' || name.includes('$') || cluster.hasNamespace(name)) return null
     const nearestNamespace = findClosestMatch(
@@ -196,10 +197,13 @@ const unknownNamespace: CommandHint = {
       cluster.list('namespaces').map((candidate) => candidate.name),
     )
     const isCreating = /^(create|run|apply|expose)/.test(kubectl?.path ?? '')
-    const line =
-      nearestNamespace !== null
-        ? input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-n', nearestNamespace)
-        : null
+    const line = nearestNamespace !== null ? input.withReplacedFlag(flag, '-n', nearestNamespace) : null
+    const fallbackSuggestion = isCreating
+      ? {
+          line: `kubectl create namespace ${name}`,
+          label: text(`Create ${name} first`, `先创建 ${name}`),
+        }
+      : { line: 'kubectl get namespaces', label: text('List the namespaces', '列出命名空间') }
     return {
       message: text(`There’s no namespace ${name}.`, `没有命名空间 ${name}。`),
       explanation: text(
@@ -209,12 +213,7 @@ const unknownNamespace: CommandHint = {
       suggestions: [
         line !== null
           ? { line, label: text(`Look in ${nearestNamespace}`, `改用 ${nearestNamespace}`) }
-          : isCreating
-            ? {
-                line: `kubectl create namespace ${name}`,
-                label: text(`Create ${name} first`, `先创建 ${name}`),
-              }
-            : { line: 'kubectl get namespaces', label: text('List the namespaces', '列出命名空间') },
+          : fallbackSuggestion,
       ],
     }
   },
@@ -232,7 +231,7 @@ const otherNamespace: CommandHint = {
   find(input, cluster, output) {
     const unknownName = findUnknownName(input, cluster, output)
     const [object] = unknownName === null ? [] : cluster.findByName(unknownName.name, [unknownName.resource])
-    const flag = input.kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const flag = input.findFlag('namespace')
     if (unknownName === null || object === undefined) return null
     return suggestCorrection(
       text(
@@ -242,7 +241,7 @@ const otherNamespace: CommandHint = {
       NAMESPACE_EXPLANATION,
       flag === undefined
         ? input.withSplicedArgs(unknownName.index + 1, 0, '-n', object.namespace)
-        : input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-n', object.namespace),
+        : input.withReplacedFlag(flag, '-n', object.namespace),
     )
   },
 }
@@ -281,6 +280,28 @@ const emptyNamespace: CommandHint = {
   },
 }
 
+function explainOtherKind(
+  kind: string,
+  name: string,
+  object: ClusterObject,
+  pod: ClusterObject | undefined,
+): LocalizedText {
+  if (object.name !== name)
+    return text(
+      `No ${kind} is called ${name}. Did you mean the ${object.type} ${object.name}${pod === undefined ? '' : ', or one of its Pods'}?`,
+      `没有叫 ${name} 的 ${kind}。你是指 ${object.type} ${object.name}${pod === undefined ? ' ' : '，或者它的 Pod '}吗？`,
+    )
+  if (pod === undefined)
+    return text(
+      `No ${kind} is called ${object.name}, but a ${object.type} is.`,
+      `没有叫 ${object.name} 的 ${kind}，叫这个名字的是 ${object.type}。`,
+    )
+  return text(
+    `${object.name} is a ${object.type}. Its Pods have longer names.`,
+    `${object.name} 是 ${object.type}，它的 Pod 名字更长。`,
+  )
+}
+
 /** Matches a name that belongs to another resource type, as in `get pod web` if `web` is a Deployment. */
 const otherKind: CommandHint = {
   name: 'other-kind',
@@ -311,21 +332,7 @@ const otherKind: CommandHint = {
     })
     const kind = KINDS.kindNameOf(unknownName.resource)
     return {
-      message:
-        object.name !== unknownName.name
-          ? text(
-              `No ${kind} is called ${unknownName.name}. Did you mean the ${object.type} ${object.name}${pod === undefined ? '' : ', or one of its Pods'}?`,
-              `没有叫 ${unknownName.name} 的 ${kind}。你是指 ${object.type} ${object.name}${pod === undefined ? ' ' : '，或者它的 Pod '}吗？`,
-            )
-          : pod === undefined
-            ? text(
-                `No ${kind} is called ${object.name}, but a ${object.type} is.`,
-                `没有叫 ${object.name} 的 ${kind}，叫这个名字的是 ${object.type}。`,
-              )
-            : text(
-                `${object.name} is a ${object.type}. Its Pods have longer names.`,
-                `${object.name} 是 ${object.type}，它的 Pod 名字更长。`,
-              ),
+      message: explainOtherKind(kind, unknownName.name, object, pod),
       explanation: text(
         'Pod names start with the workload’s name. For a Deployment, a Pod template hash and a random suffix follow.',
         'Pod 的名字以工作负载的名字开头。Deployment 的 Pod 还会加上模板哈希和随机后缀。',
@@ -358,10 +365,8 @@ const misspelledName: CommandHint = {
   find(input, cluster, output) {
     const unknownName = findUnknownName(input, cluster, output)
     if (unknownName === null) return null
-    const [object = findSoleWorkload(input, unknownName, cluster)] = cluster.findByFuzzyName(
-      unknownName.name,
-      [unknownName.resource],
-    )
+    const [similarObject] = cluster.findByFuzzyName(unknownName.name, [unknownName.resource])
+    const object = similarObject ?? findSoleWorkload(input, unknownName, cluster)
     if (object === undefined) return null
     const wasDeleted = cluster.wasDeleted(unknownName.resource, unknownName.name)
     return suggestCorrection(

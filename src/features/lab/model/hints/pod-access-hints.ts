@@ -97,6 +97,7 @@ const accessFromOutsideCluster: CommandHint = {
     const internalAddress = target === undefined ? undefined : cluster.getInClusterAddress(target)
     if (target === undefined || internalAddress === undefined) return null
     const targetPort = port === '' ? inferPort(target, cluster) : Number(port)
+    const portSuffix = targetPort === 80 || targetPort === undefined ? '' : `:${targetPort}`
     return {
       message:
         target.resource === 'pods' && !isIPAddress
@@ -110,7 +111,7 @@ const accessFromOutsideCluster: CommandHint = {
         : INTERNAL_ADDRESS_EXPLANATION,
       suggestions: [
         {
-          line: `kubectl run ask --rm -i --restart=Never --image=busybox -- wget -qO- http://${internalAddress}${targetPort === 80 || targetPort === undefined ? '' : `:${targetPort}`}`,
+          line: `kubectl run ask --rm -i --restart=Never --image=busybox -- wget -qO- http://${internalAddress}${portSuffix}`,
           label: text('Connect from a temporary Pod', '用一个临时 Pod 来访问'),
         },
       ],

@@ -103,7 +103,7 @@ const noSuchPod: CommandHint = {
     const name = (argv[index ?? 0] ?? '').split('/').at(-1) ?? ''
     if (index === undefined || !POD_COMMAND.test(kubectl?.path ?? '') || name.includes('$')) return null
     const exactMatch = findPodOrWorkload(input, cluster)
-    const flag = kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const flag = input.findFlag('namespace')
     const namespace = flag?.value ?? cluster.namespace
     const candidates =
       exactMatch === null ? cluster.findByFuzzyName(name) : cluster.findByName(name, [exactMatch.resource])
@@ -118,35 +118,32 @@ const noSuchPod: CommandHint = {
         ? explainMissingPod(name, target, flag?.value ?? undefined, cluster)
         : null
     const targetArg = target.resource === 'pods' ? target.name : `${target.singular}/${target.name}`
-    const args =
-      flag === undefined ? input.rawArgv : input.rawArgv.toSpliced(flag.index, flag.endIndex - flag.index + 1)
-    const targetIndex =
-      flag !== undefined && flag.index < index ? index - (flag.endIndex - flag.index + 1) : index
+    // Remove the typed `-n`, which shifts the target if the flag precedes it.
+    const flagLength = flag === undefined ? 0 : flag.endIndex - flag.index + 1
+    const args = flag === undefined ? input.rawArgv : input.rawArgv.toSpliced(flag.index, flagLength)
+    const targetIndex = flag !== undefined && flag.index < index ? index - flagLength : index
     const namespaceArgs = cluster.isInCurrentScope(target) ? [] : ['-n', target.namespace]
+    const wrongNameMessage =
+      target.resource === 'pods'
+        ? text(
+            `There’s no Pod ${name}, but there’s ${target.name}.`,
+            `没有 Pod ${name}，但有 ${target.name}。`,
+          )
+        : text(
+            `${target.name} is a ${target.type}, not a Pod. Write \`${targetArg}\`, and kubectl picks one of its Pods.`,
+            `${target.name} 是 ${target.type}，不是 Pod。写成 \`${targetArg}\`，kubectl 会从它的 Pod 里选一个。`,
+          )
     return suggestCorrection(
       exactMatch !== null
         ? text(
             `${target.name} is in the namespace ${target.namespace}.`,
             `${target.name} 在命名空间 ${target.namespace} 里。`,
           )
-        : target.resource === 'pods'
-          ? text(
-              `There’s no Pod ${name}, but there’s ${target.name}.`,
-              `没有 Pod ${name}，但有 ${target.name}。`,
-            )
-          : text(
-              `${target.name} is a ${target.type}, not a Pod. Write \`${targetArg}\`, and kubectl picks one of its Pods.`,
-              `${target.name} 是 ${target.type}，不是 Pod。写成 \`${targetArg}\`，kubectl 会从它的 Pod 里选一个。`,
-            ),
+        : wrongNameMessage,
       SINGLE_POD_EXPLANATION,
       keepsNamespace
         ? input.withSplicedArgs(index, 1, targetArg)
-        : input.withArgs([
-            ...args.slice(0, targetIndex),
-            targetArg,
-            ...namespaceArgs,
-            ...args.slice(targetIndex + 1),
-          ]),
+        : input.withArgs(args.toSpliced(targetIndex, 1, targetArg, ...namespaceArgs)),
     )
   },
 }
@@ -165,7 +162,7 @@ const wrongContainer: CommandHint = {
     const [pod] = target === null ? [] : cluster.findPods(target)
     if (kubectl === null || pod === undefined || !CONTAINER_COMMAND.test(kubectl.path)) return null
     const names = containerNamesOf(pod)
-    const flag = kubectl.flags.find(({ spec }) => spec?.name === 'container')
+    const flag = input.findFlag('container')
     const containerIndex = kubectl.path === 'logs' ? kubectl.argIndexes[1] : undefined
     const typedName = flag?.value ?? (containerIndex === undefined ? null : (argv[containerIndex] ?? null))
     const intendedName = findClosestMatch(typedName ?? '', names) ?? names[0] ?? ''
@@ -180,7 +177,7 @@ const wrongContainer: CommandHint = {
       ),
       flag === undefined
         ? input.withSplicedArgs(containerIndex ?? 0, 1, '-c', intendedName)
-        : input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-c', intendedName),
+        : input.withReplacedFlag(flag, '-c', intendedName),
     )
   },
 }
@@ -230,12 +227,13 @@ const noProgram: CommandHint = {
   outputPattern: /executable file not found|no such file or directory/,
   find(input, _cluster, output) {
     const { kubectl, argv } = input
-    const index = (kubectl?.separatorIndex ?? -1) + 1
+    if (kubectl === null || kubectl.separatorIndex < 0) return null
+    const index = kubectl.separatorIndex + 1
     const name = argv[index] ?? ''
     const intendedName = NON_DEFAULT_SHELL.test(name)
       ? 'sh'
       : findClosestMatch(name, ['sh', 'bash', 'ls', 'cat', 'env', 'curl', 'printenv'])
-    if (output === '' || kubectl?.path !== 'exec' || index === 0 || intendedName === null) return null
+    if (output === '' || kubectl.path !== 'exec' || intendedName === null) return null
     return suggestCorrection(
       text(
         `The container has no program \`${name}\`. Most images include \`sh\`.`,

@@ -22,7 +22,7 @@ const misspelledKubectl: CommandHint = {
   outputPattern: COMMAND_NOT_FOUND,
   find(input) {
     const name = (input.argv[0] ?? '').replace(/\.exe$|:$/, '')
-    if (name === 'kubectl' && input.argv[0] === name) return null
+    if (input.argv[0] === 'kubectl') return null
     const attachedVerb = /^kubectl([a-z]+)$/.exec(name)?.[1]
     const resemblesKubectl =
       NICKNAMES.test(name) || attachedVerb !== undefined || findClosestMatch(name, ['kubectl']) !== null
@@ -135,6 +135,7 @@ const podsNotInDocker: CommandHint = {
 const containerOutsideCluster: CommandHint = {
   name: 'beside-cluster',
   isSelfContained: true,
+  // A container ID or a completed pull, without a `docker: ` error.
   outputPattern: /^(?!.*docker: )(?:[0-9a-f]{64}\s*$|.*Downloaded newer image)/s,
   appliesOnSuccess: true,
   find({ argv }, cluster, output) {

@@ -108,6 +108,7 @@ const flagAfterSeparator: CommandHint = {
     const { kubectl, argv, rawArgv } = input
     if (kubectl === null || kubectl.separatorIndex < 0 || !/^(exec|run|debug|create .+)$/.test(kubectl.path))
       return null
+    // Blank out `--`, so that the parser also reads the flags after it and the indexes stay the same.
     const flag = parseKubectlLine(argv.with(kubectl.separatorIndex, '')).flags.at(-1)
     if (flag === undefined || flag.endIndex !== argv.length - 1) return null
     if (kubectl.flags.some(({ spec }) => spec === flag.spec) || !isForKubectl(flag, input, cluster))

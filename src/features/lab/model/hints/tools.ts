@@ -48,9 +48,9 @@ export function translateDockerCommand(
         ],
       }
   }
-  const intent =
-    verb === 'kill' ? INTENTS.stop : verb === 'exec' || verb === 'attach' ? INTENTS.enter : findIntent(verb)
-  return { suggestions: intent?.suggest(target, cluster) ?? [] }
+  if (verb === 'kill') return { suggestions: INTENTS.stop.suggest(target, cluster) }
+  if (verb === 'exec' || verb === 'attach') return { suggestions: INTENTS.enter.suggest(target, cluster) }
+  return { suggestions: findIntent(verb)?.suggest(target, cluster) ?? [] }
 }
 
 interface Tool {

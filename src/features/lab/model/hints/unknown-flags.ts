@@ -81,16 +81,15 @@ export const unknownFlag: CommandHint = {
         input.withSplicedArgs(kubectl.commandIndex, 1, 'get'),
       )
     const { path } = kubectl
+    const hasSeparateValue =
+      flag.value === null && isFlagValue(getUnknownFlagValue(input, flag), input, cluster)
     return suggestCorrection(
       text(
         `\`${path}\` has no flag \`${formatFlag(flag)}\`. It runs without the flag, but check that it does what you intend.`,
         `\`${path}\` 没有参数 \`${formatFlag(flag)}\`。去掉后可以运行，但请先确认命令符合你的本意。`,
       ),
       FLAGS_EXPLANATION,
-      input.withSplicedArgs(
-        flag.index,
-        flag.value === null && isFlagValue(getUnknownFlagValue(input, flag), input, cluster) ? 2 : 1,
-      ),
+      input.withSplicedArgs(flag.index, hasSeparateValue ? 2 : 1),
     )
   },
 }
@@ -99,13 +98,12 @@ export const unknownFlag: CommandHint = {
  * Returns true if `arg` is probably the value of the preceding flag: it contains `=`, or it follows
  * `get TYPE` and is not an object name.
  */
-const isFlagValue = (arg: string, { kubectl, argv }: TypedCommand, cluster: ClusterLookup): boolean =>
-  /=/.test(arg) ||
-  (kubectl?.path === 'get' &&
-    arg !== '' &&
-    resolveResource(argv[kubectl.argIndexes[0] ?? 0] ?? '') !== undefined &&
-    argv[kubectl.argIndexes[0] ?? 0] !== arg &&
-    cluster.findByName(arg).length === 0)
+function isFlagValue(arg: string, { kubectl, argv }: TypedCommand, cluster: ClusterLookup): boolean {
+  if (arg.includes('=')) return true
+  if (kubectl?.path !== 'get' || arg === '') return false
+  const typeArg = argv[kubectl.argIndexes[0] ?? 0] ?? ''
+  return resolveResource(typeArg) !== undefined && typeArg !== arg && cluster.findByName(arg).length === 0
+}
 
 /** Corrects a split or partial flag name, such as `--show labels` or `--labels` for `--show-labels`. */
 function correctSplitFlag(
@@ -159,6 +157,7 @@ const isPrefixOrPlural = (input: string, name: string): boolean =>
 /** Flags that `run` had in older versions. */
 const REMOVED_RUN_FLAGS = /^(generator|schedule|serviceaccount|hostport|save-config)$/
 
+/** @param count The number of arguments to replace. */
 function suggestFlag(input: TypedCommand, flag: ParsedFlag, intendedFlag: string, count = 1) {
   const value = /=.*$/s.exec(input.rawArgv[flag.index] ?? '')?.[0] ?? ''
   return suggestCorrection(

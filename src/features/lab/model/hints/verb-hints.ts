@@ -114,13 +114,14 @@ const nounFirst: CommandHint = {
     const { kubectl, argv } = input
     if (kubectl === null || kubectl.command !== null) return null
     const [index = 0, nextIndex = 0] = kubectl.argIndexes
+    const hasNextArg = nextIndex > 0
     const noun = argv[index] ?? ''
     if (!isKind(noun)) return null
     // In `deploy nginx` and `ns shop`, the short resource name is meant as a verb.
-    const isAlsoVerb = nextIndex > 0 && findIntent(noun) !== undefined
+    const isAlsoVerb = hasNextArg && findIntent(noun) !== undefined
     if (isAlsoVerb && (noun === 'ns' || cluster.findByName(argv[nextIndex] ?? '').length === 0)) return null
     const verb = argv[nextIndex] ?? ''
-    const isVerb = nextIndex > 0 && (COMMAND_NAMES.includes(verb) || findIntent(verb) !== undefined)
+    const isVerb = hasNextArg && (COMMAND_NAMES.includes(verb) || findIntent(verb) !== undefined)
     return suggestCorrection(
       text(
         `The verb comes first: \`${isVerb ? verb : 'get'} ${noun}\`.`,
@@ -274,10 +275,11 @@ const twoVerbs: CommandHint = {
       return null
     // In `create config`, the user means a ConfigMap, not the `config` subcommand.
     if (second === 'config' || cluster.findByName(second).length > 0) return null
+    const firstVerbIndex = kubectl?.commandIndex ?? 1
     return suggestCorrection(
       text(`One verb is enough: \`${second}\`.`, `一个动词就够了：\`${second}\`。`),
       text('The syntax is `kubectl COMMAND TYPE NAME`.', '顺序是：子命令、资源类型、名字。'),
-      input.withSplicedArgs(kubectl?.commandIndex ?? 1, index - (kubectl?.commandIndex ?? 1)),
+      input.withSplicedArgs(firstVerbIndex, index - firstVerbIndex),
     )
   },
 }

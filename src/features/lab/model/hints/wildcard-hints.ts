@@ -41,13 +41,13 @@ const allNamespaces: CommandHint = {
   appliesOnSuccess: true,
   find(input, cluster) {
     const { kubectl } = input
-    const flag = kubectl?.flags.find(({ spec }) => spec?.name === 'namespace')
+    const flag = input.findFlag('namespace')
     if (flag === undefined || !/^(all|\*)$/.test(flag.value ?? '') || cluster.hasNamespace('all')) return null
     if (kubectl?.command?.flags.some(({ name }) => name === 'all-namespaces') !== true) return null
     return suggestCorrection(
       text('For all namespaces, write `-A`.', '要看所有命名空间，写 `-A`。'),
       text('After `-n`, kubectl expects the name of one namespace.', '`-n` 后面要写一个命名空间的名字。'),
-      input.withSplicedArgs(flag.index, flag.endIndex - flag.index + 1, '-A'),
+      input.withReplacedFlag(flag, '-A'),
     )
   },
 }

@@ -236,7 +236,7 @@ const notScalable: CommandHint = {
   outputPattern: /could not find the requested resource/,
   find(input, cluster) {
     const target = findTargetObject(input, cluster)
-    const replicas = input.kubectl?.flags.find(({ spec }) => spec?.name === 'replicas')?.value
+    const replicas = input.findFlag('replicas')?.value
     if (input.kubectl?.path !== 'scale' || target?.resource !== 'pods' || replicas == null) return null
     const owner = cluster.findOwner(target)
     return {
@@ -258,6 +258,7 @@ const notScalable: CommandHint = {
   },
 }
 
+/** Matches `[container=]image[:tag]`. */
 const IMAGE = /^(?:[\w-]+=\w|[a-z])[\w./-]*(:[\w.-]+)?$/
 
 /**
