@@ -112,6 +112,7 @@ const formatChineseLabel = (label: LocalizedText): string => label['zh-CN'].repl
 
 /** Returns the desired and the actual value, each as `field: value`. */
 function formatField(key: string, desired: string, actual: string): readonly [string, string] {
+  // A `spec` pattern is a JSON fragment, such as `Policy":"Local`, which may start inside a field name.
   const [, suffix, value] = key === 'spec' ? (/(\w+)":"?([^"]*)/.exec(desired) ?? []) : []
   if (suffix === undefined) return [`${FIELDS[key]}: ${desired}`, `${FIELDS[key]}: ${actual || '<none>'}`]
   const [, field = suffix, actualValue = '<none>'] =

@@ -43,12 +43,10 @@ export function restrictHint(
   if (hint === null || handsOn?.isStarted !== true) return hint
   const lines = hint.lines.filter(({ line }) => handsOn.accepts(line))
   const quotedCommands = hint.text.en.match(/(?<=`)kubectl [^`]+(?=`)/g) ?? []
-  if (
-    !quotedCommands.every(
-      (command) => lines.some(({ line }) => line.startsWith(command)) || handsOn.accepts(command),
-    )
+  const areQuotedCommandsAccepted = quotedCommands.every(
+    (command) => lines.some(({ line }) => line.startsWith(command)) || handsOn.accepts(command),
   )
-    return null
+  if (!areQuotedCommandsAccepted) return null
   // Unless `isSelfContained` is set, a hint's message explains its first suggestion. If that suggestion was
   // removed, the hint is only useful for a typo.
   const [first] = hint.lines
@@ -124,11 +122,10 @@ function ranTooEarly(session: Session, challenge: Challenge, { index, startIndex
     session.kubectl(command.line, {}, true)
     return isReachedAfterWait()
   }
-  if (!reachedByRetry.has(command))
-    reachedByRetry.set(
-      command,
-      !hasChangedCluster(recording, command.seq) && dryRun(session, retry) ? index : null,
-    )
+  if (!reachedByRetry.has(command)) {
+    const isReadOnly = !hasChangedCluster(recording, command.seq)
+    reachedByRetry.set(command, isReadOnly && dryRun(session, retry) ? index : null)
+  }
   return reachedByRetry.get(command) === index
 }
 

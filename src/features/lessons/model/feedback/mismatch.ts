@@ -140,7 +140,9 @@ function comparePods(
   const podsInNamespace = matchingPods.filter((pod) => pod.namespace === namespace)
   const node = desired.node === undefined ? undefined : resolvePlaceholders(desired.node, branch, length)
   const groups = new Map<string, { readonly traits: PodTraits; readonly size: number }>()
-  for (const pod of podsInNamespace.length > 0 || prefix === '' ? podsInNamespace : matchingPods) {
+  // If the named Pods exist only in other namespaces, describe those instead.
+  const describedPods = podsInNamespace.length > 0 || prefix === '' ? podsInNamespace : matchingPods
+  for (const pod of describedPods) {
     const traits = {
       status: pod.status,
       isPoweredOff: diagram.hosts.get(pod.node ?? '')?.up === false,

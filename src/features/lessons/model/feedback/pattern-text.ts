@@ -2,16 +2,19 @@
 
 /** An example of what a regular expression matches, with an ellipsis for each variable part. */
 export function formatRegex(source: string): string {
+  // Keep the first alternative of each group, and then of the entire expression.
   const [firstAlternative = ''] = source
     .replace(/(?<!\\)\((?:\?:)?([^()|]*)[^()]*\)/g, '$1')
     .split(/(?<!\\)\|/)
+  // A token is an atom (an escape, a character class or a character) followed by its quantifiers.
   return firstAlternative
     .replace(/(\\.|\[[^\]]*\]|.)(?:[*+?]|\{[\d,]+\})*/g, (token, atom: string) => {
       // Authors rarely escape the dot in a version or an address.
       if (token === '.') return token
       if (atom === '^' || atom === '$') return ''
       if (/^\\[ns]$/.test(atom)) return ' '
-      return /^(?:\.|\[.*|\\[a-z])$/i.test(atom) ? '…' : atom.slice(-1)
+      const isWildcard = /^(?:\.|\[.*|\\[a-z])$/i.test(atom)
+      return isWildcard ? '…' : atom.slice(-1)
     })
     .replace(/ +/g, ' ')
     .replace(/^[ …]+|[ …]+$/g, '')
