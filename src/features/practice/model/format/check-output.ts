@@ -59,9 +59,10 @@ function matchTemplate(line: string, literals: readonly string[]): readonly stri
 }
 
 function fillTemplate(template: string, values: readonly string[]): string {
-  let next = 0
+  let placeholderCount = 0
   return template.replace(/\{(\d?)\}/g, (_match, number: string) => {
-    next += 1
-    return values[number === '' ? next - 1 : Number(number) - 1] ?? ''
+    placeholderCount += 1
+    const position = number === '' ? placeholderCount : Number(number)
+    return values[position - 1] ?? ''
   })
 }

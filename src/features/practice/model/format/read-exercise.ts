@@ -82,8 +82,9 @@ export function readLocalizedField<Name extends string>(
 function parseMachines(imageid: string): ExerciseMachines {
   if (imageid.startsWith('kubernetes-k3s')) return { cluster: 'k3s', nodes: 0 }
   if (/^(?:ubuntu|debian|docker|linux)/.test(imageid)) return { cluster: 'none', nodes: 0 }
+  const defaultMachineCount = imageid.includes('cluster') ? 2 : 1
   // The node count in the ID includes the control plane.
-  const machineCount = Number(/-([2-5])nodes/.exec(imageid)?.[1] ?? (imageid.includes('cluster') ? 2 : 1))
+  const machineCount = Number(/-([2-5])nodes/.exec(imageid)?.[1] ?? defaultMachineCount)
   return {
     cluster: 'kubeadm',
     nodes: machineCount - 1,

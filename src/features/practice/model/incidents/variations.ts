@@ -13,6 +13,7 @@ export function applyVariations(
   randomValue: number,
 ): FolderFiles {
   const [firstAlternatives = []] = Object.values(variations)
+  // One index applies to every entry, so that related values change together. -1 keeps the originals.
   const variantIndex = Math.floor(randomValue * (firstAlternatives.length + 1)) - 1
   const replacements = Object.entries(variations).map(
     ([original, alternatives]) => [original, alternatives[variantIndex] ?? original] as const,
