@@ -100,6 +100,7 @@ export class Batch {
     return changedFlags.includes(true)
   }
 
+  /** Returns true if the report needs rebuilding, because the plan has arrived or a job has failed. */
   private collectPlan(setupState: SetupState): boolean {
     const outcome = this.pool.outcomeOf(setupState.job)
     if (outcome?.status === 'failed') this.error = outcome.error
@@ -126,11 +127,14 @@ export class Batch {
 
   private buildReport(): RehearsalReport {
     const { setupStates, error } = this
-    const selectPlans = (isBeforeRelease: boolean): readonly RehearsalPlan[] =>
+    const selectPlans = ({
+      isBeforeRelease,
+    }: Pick<RehearsalSetup, 'isBeforeRelease'>): readonly RehearsalPlan[] =>
       setupStates.flatMap(({ job, plan }) =>
         job.setup.isBeforeRelease === isBeforeRelease ? (plan ?? []) : [],
       )
-    const [plans, preReleasePlans] = [selectPlans(false), selectPlans(true)]
+    const plans = selectPlans({ isBeforeRelease: false })
+    const preReleasePlans = selectPlans({ isBeforeRelease: true })
     const [firstPlan] = plans
     const completedRehearsals = setupStates.flatMap(({ jobs }) =>
       jobs.flatMap((job) => this.completedJobs.get(job) ?? []),

@@ -118,9 +118,9 @@ function buildFinding(
       ? describeFrequency(subjects.length > 1 ? worst.impact.subject : null, affectedSeedCount, seeds.length)
       : null
   const subjectsWithoutFix = [...remedies].flatMap(([subject, remedy]) =>
-    'noFixReason' in remedy ? [{ subject, limit: remedy.noFixReason }] : [],
+    'noFixReason' in remedy ? [{ subject, noFixReason: remedy.noFixReason }] : [],
   )
-  const noFixTexts = [...groupBy(subjectsWithoutFix, ({ limit: noFixReason }) => noFixReason)].map(
+  const noFixTexts = [...groupBy(subjectsWithoutFix, ({ noFixReason }) => noFixReason)].map(
     ([noFixReason, group]) =>
       formatNoFixReason(
         formatSubjects(
@@ -167,6 +167,7 @@ export function buildFindings(
   seeds: readonly number[],
 ): readonly RehearsalFinding[] {
   const byReason = groupBy(cases, ({ impact }) => impact.reason)
+  // Orders findings of equal severity. Each impact counts 1, plus 1 per second of downtime.
   const totalWeight = (reason: Reason): number =>
     (byReason.get(reason) ?? []).reduce((sum, { impact }) => sum + 1 + downSecondsOf(impact), 0)
   return [...byReason.keys()]

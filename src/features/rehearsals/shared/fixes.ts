@@ -116,10 +116,9 @@ export function filterEffectiveRemedies({
 export function evaluateFix(comparison: FixComparison): FixResult {
   const { reason, remedies, before, after: batch, isCompared } = comparison
   const after = batch.report
-  if (
-    after.state !== 'over' ||
+  const addsManifestErrors =
     (after.loaded?.mistakes.length ?? 0) > (before.report.loaded?.mistakes.length ?? 0)
-  )
+  if (after.state !== 'over' || addsManifestErrors)
     return { state: 'useless', after, text: INEFFECTIVE_FIX_TEXTS.notRehearsed }
   const wasReady = (subject: string): boolean =>
     before.report.workloads.some((workload) => workload.subject === subject && workload.ready)

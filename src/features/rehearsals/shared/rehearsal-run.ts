@@ -49,7 +49,9 @@ export class RehearsalRun {
     this.restartSeconds = restartSeconds
     this.isSelected = ({ kind }) => only.includes(kind)
     pool.subscribe(() => {
-      if (this.batches.map((batch) => batch.update()).includes(true)) this.handleChange()
+      // Every batch must be updated, so this can't short-circuit with `some`.
+      const changedFlags = this.batches.map((batch) => batch.update())
+      if (changedFlags.includes(true)) this.handleChange()
     })
     const allSeeds = Array.from({ length: 'history' in source ? 1 : seeds }, (_, index) => index + 1)
     this.mainBatch = this.startBatch(allSeeds, [], this.isSelected)
@@ -102,7 +104,14 @@ export class RehearsalRun {
       .map((batch) => batch.findPlan(setupId))
       .find((plan) => plan !== undefined)?.history
     if (baselineHistory === undefined) throw new Error('the replay point belongs to a different run')
-    return `${HISTORY_FILE_PREFIX}${JSON.stringify({ ...baselineHistory, commands: [...baselineHistory.commands, ...commands], cursor, digest })}}\n`
+    const history = {
+      ...baselineHistory,
+      commands: [...baselineHistory.commands, ...commands],
+      cursor,
+      digest,
+    }
+    // The extra brace closes the object that the prefix opens.
+    return `${HISTORY_FILE_PREFIX}${JSON.stringify(history)}}\n`
   }
 
   /** Cancels all unfinished rehearsals and keeps the completed results. */

@@ -49,7 +49,8 @@ function estimateJobInterval(cluster: ClusterIndex, job: Job): number {
   if ('error' in schedule) return RELEASE_INTERVAL_MICROS
   const nextRunAfter = (micros: number): number =>
     nextScheduleTime(schedule, { standardOffset: 0 }, micros) ?? Number.POSITIVE_INFINITY
-  return nextRunAfter(nextRunAfter(0)) - nextRunAfter(0)
+  const firstRun = nextRunAfter(0)
+  return nextRunAfter(firstRun) - firstRun
 }
 
 /**

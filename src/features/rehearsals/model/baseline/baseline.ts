@@ -104,22 +104,13 @@ const getMaxStartSeconds = (cluster: ClusterIndex): number =>
   )
 
 /** Like `getMaxStartSeconds`, but reads the annotations of manifests whose Pods don't exist yet. */
-const getMaxAnnotatedStartSeconds = ({ objects }: Application): number =>
-  Math.max(
-    0,
-    ...objects.map(
-      ({ object }) =>
-        Number(
-          getString(
-            object,
-            ...(podTemplatePathOf(object) ?? []),
-            'metadata',
-            'annotations',
-            'vitrine.sim/start-seconds',
-          ),
-        ) || 0,
-    ),
-  )
+function getMaxAnnotatedStartSeconds({ objects }: Application): number {
+  const startSeconds = objects.map(({ object }) => {
+    const annotationsPath = [...(podTemplatePathOf(object) ?? []), 'metadata', 'annotations']
+    return Number(getString(object, ...annotationsPath, 'vitrine.sim/start-seconds')) || 0
+  })
+  return Math.max(0, ...startSeconds)
+}
 
 function* settle(driver: Driver, { files, changes }: InputCluster): Work {
   yield* driver.runFor(SECOND)

@@ -40,10 +40,11 @@ export function* warmUp(driver: Driver, recorder: ServiceRecorder): Work<readonl
     )
   driver.perform({ do: 'probe-services', services: serviceIds })
   yield* driver.runFor(PROPAGATION_MARGIN_MICROS)
-  if (
-    respondingRecords().length < records.length &&
-    (yield* driver.runUntil(() => respondingRecords().length === records.length, LISTEN_TIMEOUT_MICROS))
-  )
-    driver.quietPeriodMicros = driver.branch.head - changedAt + PROPAGATION_MARGIN_MICROS
+  const areAllResponding = (): boolean => respondingRecords().length === records.length
+  if (!areAllResponding()) {
+    const hasResponded = yield* driver.runUntil(areAllResponding, LISTEN_TIMEOUT_MICROS)
+    // Extend the quiet period to cover the startup time of the slowest Service.
+    if (hasResponded) driver.quietPeriodMicros = driver.branch.head - changedAt + PROPAGATION_MARGIN_MICROS
+  }
   return respondingRecords().map(({ service }) => service)
 }

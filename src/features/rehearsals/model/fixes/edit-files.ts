@@ -81,9 +81,10 @@ class FileEditor {
       return after !== undefined && splice(path, after)
     }
     const newObject = withNamespace(object, namespaceOf(sourceObject))
+    const isListItem = path.length > 0
     if (!isJsonText(draft.text))
       draft.appendedDocuments += `---\n${stringifyMatchingStyle(draft.text, newObject)}`
-    else if (path.length > 0) return splice(['items'], [...getArray(before, 'items'), newObject])
+    else if (isListItem) return splice(['items'], [...getArray(before, 'items'), newObject])
     else {
       // A JSON file holds a single document, so the new object needs a separate file.
       const name = `${folderOf(file)}${nameOf(newObject)}-${kindOf(newObject).toLowerCase()}.json`
@@ -144,11 +145,9 @@ function tryApplyChanges(files: FolderFiles, loaded: readonly LoadedObject[], ch
     if (!target?.origin.document || !matchesSource(target)) return true
     // Changes are derived from cluster objects, in which Secret values are redacted. The placeholder must not
     // be written to a file.
-    if (
-      JSON.stringify(change.object).includes(SECRET_PLACEHOLDER) ||
-      (change.isNew && existing !== undefined)
-    )
-      return true
+    if (JSON.stringify(change.object).includes(SECRET_PLACEHOLDER)) return true
+    const isNameTaken = change.isNew && existing !== undefined
+    if (isNameTaken) return true
     expected.set(key, existing === undefined ? change.object : applyPatch(existing, change.object))
     return !editor.write(change, target.origin.file, target.origin.document)
   })

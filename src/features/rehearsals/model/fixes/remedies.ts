@@ -69,7 +69,7 @@ const buildSpecChange = (
   context: RemedyContext,
   target: KubeObject,
   spec: JsonObject,
-  isNew = false,
+  { isNew = false } = {},
 ): Change => buildChange(context, target, { spec }, isNew)
 
 const patchWorkload = (
@@ -94,9 +94,8 @@ function createBudgetIfMissing(context: RemedyContext): readonly Change[] {
   )
     return []
   const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata }
-  return [
-    buildSpecChange(context, budget, { maxUnavailable: 1, selector: asJson(spec.selector ?? {}) }, true),
-  ]
+  const budgetSpec = { maxUnavailable: 1, selector: asJson(spec.selector ?? {}) }
+  return [buildSpecChange(context, budget, budgetSpec, { isNew: true })]
 }
 
 /**
@@ -168,10 +167,8 @@ function spreadReplicas(
 function loosenBudget(context: RemedyContext): Remedy {
   const [budget, overlappingBudget] = findBudgets(context)
   if (budget === undefined || overlappingBudget !== undefined) return noRemedy('budgets')
-  const scaleRemedy =
-    getDesiredReplicas(context.workload) === 1 && budget.spec.minAvailable === 1
-      ? scaleToTwoReplicas(context)
-      : undefined
+  const requiresSoleReplica = getDesiredReplicas(context.workload) === 1 && budget.spec.minAvailable === 1
+  const scaleRemedy = requiresSoleReplica ? scaleToTwoReplicas(context) : undefined
   if (scaleRemedy !== undefined && 'changes' in scaleRemedy) return scaleRemedy
   // The disruption controller cannot compute the expected Pod count if a selected Pod belongs to a Job. Only
   // an integer `minAvailable` works in that case.
@@ -328,12 +325,10 @@ interface WebhookConfiguration extends KubeObject {
 function exemptWebhookNamespace(context: RemedyContext): Remedy {
   const { cluster, workload } = context
   const { namespace = '' } = workload.metadata
-  if (
-    listLongRunningWorkloads(cluster).some(
-      (other) => other !== workload && other.metadata.namespace === namespace,
-    )
+  const sharesNamespace = listLongRunningWorkloads(cluster).some(
+    (other) => other !== workload && other.metadata.namespace === namespace,
   )
-    return noRemedy('webhook')
+  if (sharesNamespace) return noRemedy('webhook')
   const namespaceSelector = {
     matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: [namespace] }],
   }

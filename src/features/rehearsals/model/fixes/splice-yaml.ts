@@ -15,6 +15,7 @@ const KUBECTL_YAML_OPTIONS = { version: '1.1', lineWidth: 0, aliasDuplicateObjec
 
 /** Serializes a value in block style, with the same indentation as `sample` and LF line endings. */
 export function stringifyMatchingStyle(sample: string, value: Json): string {
+  // Measure how far the first nested key, and the first nested list item, are indented from their parent.
   const [, , indentUnit = '  '] = /^( *)\w+: *\r?\n\1( +)\w/m.exec(sample) ?? []
   const [, , sequenceIndent = ''] = /^( *)\w+: *\r?\n\1( *)- /m.exec(sample) ?? []
   return stringify(value, {
@@ -63,6 +64,7 @@ const LONG_FIELDS = ['template', 'containers']
 
 function planMapEdit(keys: readonly string[], before: JsonObject, after: JsonObject): EditPlan {
   const longFieldIndex = keys.findIndex((key) => LONG_FIELDS.includes(key))
+  // The merge key `<<` appears in the text, but not in the parsed value.
   const isRetained = (key: string): boolean => key === '<<' || hasOwn(after, key)
   return {
     retained: new Map(
@@ -161,6 +163,7 @@ class Splicer {
       })
     return node.items.map((item) => {
       if (node.flow) return createEntry(item.range[0], item.range[0], '', item)
+      // The item's dash is in the list's column. Skip other hyphens, such as those in comments.
       let dash = this.text.lastIndexOf('-', item.range[0] - 1)
       while (dash > node.range[0] && this.columnOf(dash) !== this.columnOf(node.range[0]))
         dash = this.text.lastIndexOf('-', dash - 1)
@@ -236,6 +239,7 @@ class Splicer {
     const isInline = node !== null && node.range[0] < end && (!isCollection(node) || node.flow === true)
     const isNonEmptyFlow = isCollection(node) && node.flow && node.items.length > 0
     if (!parent.flow && hasEntries(value) && !isNonEmptyFlow) {
+      // Wrap the value to get its nested indentation. The line with the dummy `key` is dropped below.
       const lines = this.formatBlock(isMap(parent) ? { key: value } : [value], this.columnOf(start))
       if (isSeq(parent)) this.splice(start, end, lines.trim())
       else {
@@ -284,6 +288,7 @@ class Splicer {
     const lastRetainedIndex = Math.max(...retained.keys())
     for (const [index, { start, end }] of entries.entries()) {
       if (retained.has(index)) continue
+      // Delete the comma after the entry or, if no retained entry follows, the comma before it.
       if (index < lastRetainedIndex) this.splice(start, entries[index + 1]?.start ?? end)
       else this.splice(entries[index - 1]?.end ?? start, end)
     }

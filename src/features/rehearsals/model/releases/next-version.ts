@@ -35,7 +35,8 @@ export function findVersionLabels({ metadata, spec }: Workload): Labels {
   const isVersion = ([key, value]: readonly [string, string]): boolean => {
     if (!/\d/.test(value) || metadata.name.endsWith(value.replaceAll('.', '-'))) return false
     if (key === 'app.kubernetes.io/version' || /(?:^|\/)chart$/.test(key)) return true
-    if (/\d\.\d/.test(tag) && value.includes(tag)) return true
+    const isDottedVersion = /\d\.\d/.test(tag)
+    if (isDottedVersion && value.includes(tag)) return true
     if (/version|release|revision|tag/i.test(key) && value.replace(/^v/, '') === tag) return true
     return /version$/i.test(key) && spec.selector?.matchLabels?.[key] === undefined
   }
@@ -118,14 +119,13 @@ export function buildNextVersionRelease(
     const patch = getMap(createMergePatch(spec, bumpVersions(spec, labels, images)))
     return Object.keys(patch).length === 0 ? [] : [{ object, name: kubectlName(subjectOf(stored)), patch }]
   })
+  const needsRestart = images.length + Object.keys(labels).length === 0
   const command: ReleaseCommand = {
     line: [
       ...patches.map(
         ({ name }, index) => `kubectl patch ${name} --type merge --patch-file next-${index + 1}.json`,
       ),
-      ...(images.length + Object.keys(labels).length === 0
-        ? [`kubectl rollout restart ${kubectlName(subjectOf(workload))}`]
-        : []),
+      ...(needsRestart ? [`kubectl rollout restart ${kubectlName(subjectOf(workload))}`] : []),
     ].join('; '),
     files: Object.fromEntries(
       patches.map(({ patch }, index) => [`next-${index + 1}.json`, JSON.stringify({ spec: patch })]),

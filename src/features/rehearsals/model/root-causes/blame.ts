@@ -77,7 +77,8 @@ function checkReleaseFailures(collector: BlameCollector): void {
 
 function checkRollouts(collector: BlameCollector): void {
   const { rehearsal, end } = collector.evidence
-  for (const workload of changesVersion(rehearsal.kind) ? listLongRunningWorkloads(end) : []) {
+  if (!changesVersion(rehearsal.kind)) return
+  for (const workload of listLongRunningWorkloads(end)) {
     const subject = subjectOf(workload)
     if (rehearsal.kind === 'rollout' && subject !== rehearsal.target) continue
     if (describeIncompleteRollout(workload) !== undefined && !collector.recordIfStillProgressing(subject))
@@ -97,6 +98,7 @@ function checkDrain(collector: BlameCollector): void {
   for (const [subject, pods] of groupBy(podsToDrain(end, undrainedNode), (pod) =>
     subjectOf(end.workloadOf(pod)),
   )) {
+    // A Pod that wasn't there before the drain was placed on the node despite the cordon.
     const replacementPod = pods.find(({ metadata }) => !originalPodUids.has(metadata.uid))
     if (replacementPod !== undefined) {
       const tolerates = findToleration(replacementPod.spec.tolerations, UNSCHEDULABLE_TAINT) !== undefined
@@ -137,15 +139,11 @@ function checkMissingPods(collector: BlameCollector): RehearsalOutput['pending']
     if (collector.blames.some((blame) => blame.subject === subject && blame.outcome === 'stuck'))
       return [{ subject, count }]
     const hasServingReplicas = current !== undefined && count < getDesiredReplicas(current)
-    const reasons = hasServingReplicas
-      ? findObstacles(end, current)
-          .map(({ reason }) => reason)
-          .join()
-      : ''
+    const reasons = hasServingReplicas ? findObstacles(end, current).map(({ reason }) => reason) : []
     // Two expected cases get only a note: a StatefulSet Pod that stays on its dead node, and a replacement
     // that a placement rule keeps Pending.
-    if (reasons.startsWith('stateful-pod') && pendingCount === 0) collector.notes.add('member-stays')
-    else if (reasons === 'placement-rule') collector.notes.add('rule-holds')
+    if (reasons[0] === 'stateful-pod' && pendingCount === 0) collector.notes.add('member-stays')
+    else if (reasons.length === 1 && reasons[0] === 'placement-rule') collector.notes.add('rule-holds')
     else
       collector.blameFinalState(subject, {
         outcome: 'degraded',
@@ -182,7 +180,8 @@ function hasAbandonedClaim({ start, end }: Evidence, workload: Workload): boolea
 /** Returns true if a single-replica workload lost data that was stored in its Pod or on its node. */
 function hasLostLocalData({ start, end }: Evidence, workload: Workload): boolean {
   const dataLocation = getDesiredReplicas(workload) === 1 ? findUnpersistedData(workload) : undefined
-  const [[originalPod], currentPods] = [podsOf(start, workload), podsOf(end, workload)]
+  const [originalPod] = podsOf(start, workload)
+  const currentPods = podsOf(end, workload)
   if (dataLocation === 'on-node')
     return currentPods.some(
       ({ spec }) => spec.nodeName !== undefined && spec.nodeName !== originalPod?.spec.nodeName,

@@ -87,6 +87,9 @@ function buildDetail(
   return detail && { detail }
 }
 
+const sumDesiredReplicas = (workloads: readonly Workload[]): number =>
+  workloads.reduce((sum, workload) => sum + getDesiredReplicas(workload), 0)
+
 /** True if a rolling update may terminate every replica before a new one is ready. */
 const mayStopAllPods = (workload: Workload): boolean =>
   workload.kind === 'Deployment' &&
@@ -116,8 +119,7 @@ function classifyRolloutOutage(
     return 'recreate'
   if (isReadyTooEarly) return 'no-readiness-probe'
   if (currentWorkloads.every(mayStopAllPods)) return 'recreate'
-  if (backingWorkloads.reduce((sum, workload) => sum + getDesiredReplicas(workload), 0) === 1)
-    return 'single-replica'
+  if (sumDesiredReplicas(backingWorkloads) === 1) return 'single-replica'
   return currentWorkloads.some(
     (workload) => workload.kind === 'StatefulSet' || getDesiredReplicas(workload) === 0,
   )
@@ -137,11 +139,11 @@ function classifyOutage(
   const endpointPods = servingPods(step.before, record.service)
   if (endpointPods.some(({ metadata }) => evidence.preemptedUids.has(metadata.uid))) return 'no-room'
   const isReadyTooEarly = failures.has('starting') && !backingWorkloads.every(hasProbe)
+  const hadNoEndpoints = failures.has('none')
   if (changesVersion(kind))
-    return classifyRolloutOutage(evidence, record, backingWorkloads, isReadyTooEarly && !failures.has('none'))
+    return classifyRolloutOutage(evidence, record, backingWorkloads, isReadyTooEarly && !hadNoEndpoints)
   if (backingWorkloads.every((workload) => workload.kind === 'Pod')) return 'bare-pod'
-  if (backingWorkloads.reduce((sum, workload) => sum + getDesiredReplicas(workload), 0) === 1)
-    return 'single-replica'
+  if (sumDesiredReplicas(backingWorkloads) === 1) return 'single-replica'
   const allPodsDisrupted = endpointPods.every(({ spec }) => step.nodes.includes(spec.nodeName ?? ''))
   if (!allPodsDisrupted) {
     if (isReadyTooEarly) return 'no-readiness-probe'
@@ -170,6 +172,7 @@ export function checkOutage(collector: BlameCollector, record: ServiceRecord, ou
   const impact = { effect, service: record.id, amount: toRoundedSeconds(outage.to - outage.from) } as const
   const at = outage.from + OUTAGE_VISIBLE_DELAY_MICROS
   for (const subject of backingWorkloads.map(subjectOf)) {
+    // A rollout accounts for another workload's outage only through preemption (`no-room`).
     if (rehearsal.kind === 'rollout' && subject !== rehearsal.target && reason !== 'no-room') continue
     const isBlocked = isOngoing && collector.blameObstacles(subject, { ...impact, outcome: 'stuck' })
     if (isBlocked && reason === 'bare-pod') continue

@@ -129,7 +129,7 @@ function findJobUnknowns(workload: Workload, { cluster, healthyWorkloads }: Anal
 function findUnsimulatedDependencies(workload: Workload, { cluster, files }: AnalysisScope): Reasons {
   const { kind, spec } = workload
   const { containers = [], initContainers = [] } = podSpecOf(workload) ?? {}
-  const commands = JSON.stringify(
+  const initContainerText = JSON.stringify(
     initContainers.map(({ name, command, args, env }) => [name, command, args, env]),
   )
   const deletedJobs = (files?.application.objects ?? [])
@@ -138,7 +138,11 @@ function findUnsimulatedDependencies(workload: Workload, { cluster, files }: Ana
   const postUpgradeHooks = (files?.application.upgradeHooks ?? [])
     .filter(({ object }) => kindOf(object) === 'Job' && hookEventsOf(object).includes('post-upgrade'))
     .map(({ object }) => nameOf(object))
-    .filter((name) => commands.includes(name) || (name.includes('migrat') && commands.includes('migrat')))
+    // `migrat` matches both "migrate" and "migration".
+    .filter(
+      (name) =>
+        initContainerText.includes(name) || (name.includes('migrat') && initContainerText.includes('migrat')),
+    )
   const earlyExitContainers =
     getMaxPreStopSeconds(workload) > 0
       ? containers.filter(({ lifecycle }) => lifecycle?.preStop === undefined)
@@ -150,7 +154,7 @@ function findUnsimulatedDependencies(workload: Workload, { cluster, files }: Ana
   return [
     ...deletedJobs
       .map(nameOf)
-      .filter((name) => commands.includes(name))
+      .filter((name) => initContainerText.includes(name))
       .map(UNKNOWN_REASONS.deletedJob),
     ...postUpgradeHooks.map(UNKNOWN_REASONS.postUpgradeHook),
     ...earlyExitContainers.map(({ name }) => UNKNOWN_REASONS.stopsEarly(name)),
@@ -225,9 +229,8 @@ export function findServiceUnknowns(
   const declaresPorts =
     cluster.view.profile.stubs !== undefined &&
     longRunningWorkloads.some((workload) => listDeclaredPorts(workload).length > 0)
-  const undeclaredPortReasons = (
-    declaresPorts && spec.clusterIP !== 'None' ? (spec.ports ?? []) : []
-  ).flatMap(({ port, targetPort = port }) =>
+  const checkedPorts = declaresPorts && spec.clusterIP !== 'None' ? (spec.ports ?? []) : []
+  const undeclaredPortReasons = checkedPorts.flatMap(({ port, targetPort = port }) =>
     longRunningWorkloads
       .filter((workload) => !listDeclaredPorts(workload).includes(targetPort))
       .map((workload) => UNKNOWN_REASONS.targetPort(targetPort, workload.metadata.name)),

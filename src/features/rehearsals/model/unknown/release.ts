@@ -77,11 +77,9 @@ export function findReleaseUnknowns(
       getField(findManifest(next, subject), ...path),
     )
   const staleConfigUnknowns = scope.healthyWorkloads.flatMap((workload) => {
-    const [subject, template, namespace = ''] = [
-      subjectOf(workload),
-      templateOf(workload),
-      workload.metadata.namespace,
-    ]
+    const subject = subjectOf(workload)
+    const template = templateOf(workload)
+    const { namespace = '' } = workload.metadata
     if (template === undefined || isJob(workload)) return []
     const isReplaced = differs(subject, 'spec', 'template')
     return listConfigReferences(namespace, template).flatMap(({ kind, name }) => {
@@ -95,6 +93,7 @@ export function findReleaseUnknowns(
       )
       const isChanged =
         isInBothReleases && (differs(configSubject, 'data') || differs(configSubject, 'stringData'))
+      // Even if the Pods are replaced, a database on a volume may keep the old value.
       return isChanged && (!isReplaced || hasPersistentVolume(workload))
         ? { subject, why: UNKNOWN_REASONS.changedSecret(name) }
         : []

@@ -85,12 +85,16 @@ function findWorst(
   subjects: readonly string[],
   preferred: RehearsalResult,
 ): ServiceCase | null {
-  const computeSortKeys = ({ rehearsal, service }: ServiceCase): readonly number[] => [
-    Number(service?.recovered === false || rehearsal.blocked.some((subject) => subjects.includes(subject))),
-    service?.downSeconds ?? severityOf(rehearsal.outcome),
-    service?.spans.reduce((sum, { from, to, failureRatio }) => sum + (to - from) * failureRatio, 0) ?? 0,
-    Number(rehearsal.target === preferred.target && rehearsal.seed === preferred.seed),
-  ]
+  const computeSortKeys = ({ rehearsal, service }: ServiceCase): readonly number[] => {
+    const isStuck =
+      service?.recovered === false || rehearsal.blocked.some((subject) => subjects.includes(subject))
+    // Without a Service, there is no downtime to compare.
+    const downtimeOrSeverity = service?.downSeconds ?? severityOf(rehearsal.outcome)
+    const weightedFailureSeconds =
+      service?.spans.reduce((sum, { from, to, failureRatio }) => sum + (to - from) * failureRatio, 0) ?? 0
+    const isPreferred = rehearsal.target === preferred.target && rehearsal.seed === preferred.seed
+    return [Number(isStuck), downtimeOrSeverity, weightedFailureSeconds, Number(isPreferred)]
+  }
   const compareWorstFirst = (a: ServiceCase, b: ServiceCase): number => {
     const sortKeys = computeSortKeys(a)
     const differences = computeSortKeys(b).map((sortKey, index) => sortKey - (sortKeys[index] ?? 0))
@@ -100,8 +104,9 @@ function findWorst(
 }
 
 /**
- * Returns the finding's example or, if the fix doesn't change that example's workload, the worst case among
- * the workloads that it does change. `components` are the components of the finding's subjects.
+ * Returns the case to show as "before the fix". This is the finding's first consequence, unless its Service
+ * is outside `components`. In that case, it is the worst run in which they fail for the same cause.
+ * @param components The parts of the application that are being compared.
  */
 export function findWorstBefore(
   { rehearsals }: RehearsalReport,
@@ -113,8 +118,8 @@ export function findWorstBefore(
   if (service === null || components.some(({ services }) => services.includes(service))) return example
   const cases = components.flatMap((component) =>
     rehearsals
-      .filter(({ blames }) =>
-        blames.some((blame) => blame.cause === cause && component.subjects.includes(blame.subject)),
+      .filter(({ blames: impacts }) =>
+        impacts.some((impact) => impact.cause === cause && component.subjects.includes(impact.subject)),
       )
       .map((run) => createServiceCase(run, component.services[0] ?? null)),
   )
