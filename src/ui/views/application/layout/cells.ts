@@ -1,6 +1,7 @@
-// Positions the Pods of one owner in their node columns, inside the box that encloses them (the band). Pods
-// are stacked in horizontal rows (tiers), and a slot is the space for one full-size card. In a column without
-// slots, the cards shrink, then become unlabeled squares, and finally merge by state. Shapes never overlap.
+// Positions the Pods of one owner, such as a ReplicaSet, inside the box that encloses them (the band).
+// Each node has a column. The owner's Pods in one column form a cell, where they wrap into rows (tiers).
+// A wide column is divided into slots, each of which holds one full-size card. In a column without slots,
+// the cards shrink, then become unlabeled squares, and finally merge by state. Shapes never overlap.
 
 import { groupBy } from '../../../../session/shared/group-by.ts'
 import type { PodAppearance } from '../../../drawing/shapes/appearances.ts'
@@ -30,6 +31,8 @@ const DENSE_CARD_GAP = 4
 const SQUARE = { single: 14, mergedHeight: 18, mergedPadding: 10 }
 /** The distance from a card's right edge to the point where the wire from its Service attaches. */
 const WIRE_ANCHOR_INSET = 13
+/** The space between a footnote and the wire to its right. */
+const FOOTNOTE_WIRE_GAP = 5
 /** The space between two tiers, where a wire runs. */
 const TIER_GAP = 13
 
@@ -90,6 +93,17 @@ function groupToFit(items: readonly PodItem[], capacity: number): readonly (read
   return groupsByState.length <= capacity ? groupsByState : [groupsByState.flat()]
 }
 
+/** Spreads cards evenly over as few tiers as possible. If they don't fit, squares may use every tier. */
+function chooseGrid(podCount: number, columnWidth: number, widthForCards: number, maxTiers: number) {
+  const maxCardsPerTier = Math.floor(widthForCards / (MIN_CARD_WIDTH + DENSE_CARD_GAP))
+  if (podCount <= maxCardsPerTier * maxTiers) {
+    const tierCount = Math.ceil(podCount / maxCardsPerTier)
+    return { hasCards: true, tierCount, maxPerTier: Math.ceil(podCount / tierCount) }
+  }
+  const maxSquaresPerTier = Math.max(1, Math.floor(columnWidth / TARGET_SIZE))
+  return { hasCards: false, tierCount: maxTiers, maxPerTier: maxSquaresPerTier }
+}
+
 function shrinkIntoColumn(
   context: RowContext,
   items: readonly PodItem[],
@@ -97,13 +111,8 @@ function shrinkIntoColumn(
   { maxTiers, cardHeight }: TierOptions,
 ): Tiers {
   const availableWidth = column.width - DENSE_CARD_GAP / 2
-  const maxCardsPerTier = Math.floor(availableWidth / (MIN_CARD_WIDTH + DENSE_CARD_GAP))
   const podCount = Math.max(1, items.filter(isExistingPod).length)
-  const hasCards = podCount <= maxCardsPerTier * maxTiers
-  // Cards are spread evenly over as few tiers as possible.
-  const tierCount = hasCards ? Math.ceil(podCount / maxCardsPerTier) : maxTiers
-  const maxSquaresPerTier = Math.max(1, Math.floor(column.width / TARGET_SIZE))
-  const maxPerTier = hasCards ? Math.ceil(podCount / tierCount) : maxSquaresPerTier
+  const { hasCards, tierCount, maxPerTier } = chooseGrid(podCount, column.width, availableWidth, maxTiers)
   const groups = groupToFit(items, tierCount * maxPerTier)
   const perTier = Math.min(maxPerTier, groups.length)
   const pitch = hasCards
@@ -163,7 +172,7 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
       : shrinkIntoColumn(context, cellItems, column, options)
   })
   const footnoteHeight = chooseFootnoteKind(context) === null ? 0 : FOOTNOTE_HEIGHT
-  const wireSpace = context.line.service === null ? 0 : WIRE_ANCHOR_INSET + 5
+  const wireSpace = context.line.service === null ? 0 : WIRE_ANCHOR_INSET + FOOTNOTE_WIRE_GAP
   const tierCount = Math.max(1, ...cells.map(({ length }) => length))
   const pods: PlacedPod[] = []
   let [top, tierBottom, wireY] = [options.top, 0, 0]
@@ -179,10 +188,9 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
     for (const { items: shapeItems, form, column, x, width, height } of drafts) {
       const [item] = shapeItems
       const isCard = form === 'card'
-      // Align a square with the last line of a card, where the adjacent title is shortest.
-      const y = isCard
-        ? top
-        : top + options.cardHeight - Math.min(options.cardHeight, TARGET_SIZE) / 2 - height / 2
+      // A square is centered on the last line of a card.
+      const lastLineCenter = top + options.cardHeight - Math.min(options.cardHeight, TARGET_SIZE) / 2
+      const y = isCard ? top : lastLineCenter - height / 2
       const box = { x, y, width, height }
       const footnote = isCard ? buildFootnote(context, item) : null
       const footnoteBox = {
@@ -208,6 +216,7 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
   return { pods, bottom: tierBottom, wireY }
 }
 
+/** A forecast replacement is `plain`, a stuck one is `bad` (red), and one in progress is `now` (orange). */
 function getReplacementTone({ appearance }: PodItem): Arc['tone'] {
   if (appearance === 'coming') return 'plain'
   return appearance === 'unschedulable' ? 'bad' : 'now'

@@ -26,6 +26,10 @@ const FOLLOWED_EXTRA_WIDTH = { badges: 44, status: 78 }
 const WORKLOAD_WIDTH = { min: 140, max: 236 }
 /** The largest fraction of the workloads' row that an unscheduled Pod takes. */
 const UNSCHEDULED_POD_SHARE = 0.56
+/** Estimates of the sizes that the `.figure-endpoints` styles produce. `dotPitch` is a dot plus its gap. */
+const ENDPOINT_COLUMN = { padding: 14, dotPitch: 12 }
+/** Limits the number of dots. It exceeds `dotPitch`, which leaves space for the padding. */
+const MIN_WIDTH_PER_DOT = 14
 const MIN_READY_LABEL_WIDTH = 200
 
 export function NodeObject({ box: { host = '', rect } }: BoxProps) {
@@ -81,7 +85,10 @@ export function PodObjects({ box: { host = '', rect } }: BoxProps) {
   const extraWidth = followedPod === undefined ? 0 : FOLLOWED_EXTRA_WIDTH.badges + statusWidth
   const countFitting = (width: number): number =>
     Math.max(1, Math.floor((width - extraWidth + GAP) / (MIN_POD_WIDTH + GAP)))
-  const rowWidth = rect.width - (pods.length > countFitting(rect.width) ? OVERFLOW_WIDTH - GAP : 0)
+  // The "+N" label takes space from the row, so the Pods that fit are counted again below.
+  const hasOverflow = pods.length > countFitting(rect.width)
+  const overflowLabelWidth = hasOverflow ? OVERFLOW_WIDTH - GAP : 0
+  const rowWidth = rect.width - overflowLabelWidth
   const rank = (pod: PodView): number => {
     if (pod === followedPod) return 0
     return pod.ready ? 2 : 1
@@ -183,17 +190,15 @@ export function Workloads({ box: { rect } }: BoxProps) {
         const shortName = owner?.split('/')[1] ?? name
         const count = progress === null ? '' : `${progress.ready}/${progress.desired}`
         const showsCountOnly = count === '' || width < MIN_READY_LABEL_WIDTH || progress?.runsToCompletion
+        // If kind and name don't both fit, an owned workload or one beside a Pod shows only its kind.
+        const fallbackNames = owner === null && pod === undefined ? listNameVariants(name) : [kind]
         return (
           <ObjectRow
             key={key}
             kind={kind}
             objectKey={key}
             label={texts.objectLabel(kind, name)}
-            names={[
-              `${kind} ${name}`,
-              `${kind} ${shortName}`,
-              ...(owner === null && pod === undefined ? listNameVariants(name) : [kind]),
-            ]}
+            names={[`${kind} ${name}`, `${kind} ${shortName}`, ...fallbackNames]}
             target={objectTarget(kind, name)}
             status={{
               value: showsCountOnly ? count : `${count} ${texts.ready}`,
@@ -228,13 +233,14 @@ export function Endpoints({ box: { rect } }: BoxProps) {
   const { boxes, scale } = useFigure()
   const { marks, focus } = useTrail()
   const service = useView(findPrimaryService) ?? ''
-  const sliceKey = marks.find(({ step }) => step.object?.kind === 'EndpointSlice' && step.object.name !== '')
-    ?.step.object?.key
-  const columns = useSelected((view) =>
+  const sliceMark = marks.find(({ step }) => step.object?.kind === 'EndpointSlice' && step.object.name !== '')
+  const sliceKey = sliceMark?.step.object?.key
+  const nodeColumns = useSelected((view) =>
     boxes.flatMap(({ type, host = '', rect: { x, width } }) =>
       type === 'node-object' ? [{ host, x, width, ...describeEndpoints(view, service, host) }] : [],
     ),
-  ).map((column) => {
+  )
+  const columns = nodeColumns.map((column) => {
     const target = objectTarget('EndpointSlice', column.host)
     const hasEndpoint = column.readyUids.length > 0 || column.hasAffectedPod
     const isMarked =
@@ -270,13 +276,13 @@ export function Endpoints({ box: { rect } }: BoxProps) {
               <span>
                 {host === titleHost
                   ? pickFittingText(
-                      width - 14 - 12 * readyUids.length,
+                      width - ENDPOINT_COLUMN.padding - ENDPOINT_COLUMN.dotPitch * readyUids.length,
                       `EndpointSlice ${service.split('/')[1]}`,
                       'EndpointSlice',
                     )
                   : null}
               </span>
-              {readyUids.slice(0, Math.floor(width / 14)).map((uid) => (
+              {readyUids.slice(0, Math.floor(width / MIN_WIDTH_PER_DOT)).map((uid) => (
                 <i key={uid} className="figure-dot" />
               ))}
             </>
