@@ -111,3 +111,8 @@ test('a loop that continues in a new task keeps its position in stdin', () => {
   expect(stdout).toBe(lines)
   expect(computer.taskCount).toBe(3)
 })
+
+test('each awk run has its own step budget', () => {
+  expect(new Computer().sh(`echo ${'a'.repeat(5000)} | awk '/a*b/'`).stderr).toContain('too big')
+  expect(new Computer().sh("echo ab | awk '/a*b/'").stdout).toBe('ab\n')
+})

@@ -12,6 +12,7 @@ import { AwkInterpreter } from './interpreter.ts'
 import type { CommandResult } from './io.ts'
 import { AwkIo, CommandRequest } from './io.ts'
 import { AwkParser } from './parser.ts'
+import { clearAwkPatterns } from './records.ts'
 import { parseInputValue } from './values.ts'
 
 const parseAwkOptions = (args: readonly string[]) =>
@@ -57,6 +58,7 @@ function runAwkScript(call: Call, results: readonly CommandResult[], input: (() 
     const operands = files.length === 0 ? [...script.operands, '-'] : script.operands
     return operands.map((name) => ({ name, text: () => readOperand(name) }))
   }
+  clearAwkPatterns()
   let exitCode = 0
   try {
     const program = new AwkParser(script.text).parseScript()

@@ -1,13 +1,23 @@
 // Splits awk's input into records and fields.
-import { memoize } from '../../../../simulator/collections/memoize.ts'
 import type { Pattern } from '../../pattern.ts'
 import { compileRegex } from '../../pattern.ts'
 
-// cache: compiled patterns by source, at most 200. A program applies the same few patterns to every line.
-export const compileAwkPattern = memoize(
-  200,
-  (text: string): Pattern => compileRegex(text, { dialect: 'awk' }),
-)
+const MAX_CACHED_PATTERNS = 200
+
+// cache: the current run's patterns by source, at most 200. A program applies the same few to every line.
+const patterns = new Map<string, Pattern>()
+
+/** Call before each run. A pattern counts its steps, so reusing it would make a run depend on earlier ones. */
+export const clearAwkPatterns = (): void => patterns.clear()
+
+export function compileAwkPattern(text: string): Pattern {
+  const cached = patterns.get(text)
+  if (cached !== undefined) return cached
+  if (patterns.size >= MAX_CACHED_PATTERNS) patterns.clear()
+  const pattern = compileRegex(text, { dialect: 'awk' })
+  patterns.set(text, pattern)
+  return pattern
+}
 
 /** Splits text at the matches of a pattern. Returns the parts and the matched separators. */
 export function splitByPattern(
