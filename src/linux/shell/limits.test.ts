@@ -116,3 +116,13 @@ test('each awk run has its own step budget', () => {
   expect(new Computer().sh(`echo ${'a'.repeat(5000)} | awk '/a*b/'`).stderr).toContain('too big')
   expect(new Computer().sh("echo ab | awk '/a*b/'").stdout).toBe('ab\n')
 })
+
+test.each([
+  ['xargs -n0', '', 1],
+  ['xargs -L0', '', 1],
+  ['fold -w0', '', 1],
+  ['xxd -c-1', '', 1],
+  ['xxd -p -c0', '610a\n', 0],
+])('%s terminates with a size below 1', (command, stdout, exitCode) => {
+  expect(new Computer({}, BASH).sh(`echo a | ${command}`)).toMatchObject({ stdout, exitCode })
+})

@@ -93,6 +93,13 @@ const xargs: LongProgram = function* (run) {
     'arg-file': 'a',
   })
   if (options.error !== '') return yield* reportUsageError(run, options.error)
+  for (const letter of ['n', 'L']) {
+    const count = options.get(letter) ?? '1'
+    if (!/^\s*[-+]?\d+$/.test(count))
+      return yield* reportUsageError(run, `invalid number "${count}" for -${letter} option`)
+    if (Number(count) < 1)
+      return yield* reportUsageError(run, `value ${count} for -${letter} option should be >= 1`)
+  }
   const command = rest.length === 0 ? ['echo'] : rest
   const text = yield* run.streams.stdin.readAll()
   const placeholder = options.get('I') ?? (options.has('i') ? options.get('i') || '{}' : undefined)

@@ -113,7 +113,10 @@ const xxd: Program = (call) => {
     .slice(Number(options.get('s') ?? 0))
     .slice(0, Number(options.get('l') ?? Infinity))
   const isPlain = options.has('p')
-  const width = Number(options.get('c') ?? (isPlain ? 30 : 16))
+  const columns = Math.trunc(Number(options.get('c') ?? (isPlain ? 30 : 16)))
+  if (columns < 0) return call.fail('invalid number of columns (max. 256).')
+  // `-c0` means a single line for a plain dump, and the default width otherwise.
+  const width = columns || (isPlain ? bytes.length : 16)
   for (let offset = 0; offset < bytes.length; offset += width) {
     const row = bytes.slice(offset, offset + width)
     if (isPlain) call.out += `${bytesToHex(row)}\n`

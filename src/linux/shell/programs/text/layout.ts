@@ -35,6 +35,8 @@ const fold: Program = (call) => {
     { width: 'w', spaces: 's' },
   )
   const width = Number(options.get('w') ?? 80)
+  if (!Number.isInteger(width) || width < 1)
+    return call.fail(`invalid number of columns: ${call.quote(options.get('w') ?? '')}`)
   const wrapLine = (line: string): readonly string[] => {
     const parts: string[] = []
     let rest = line
