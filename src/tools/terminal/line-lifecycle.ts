@@ -200,9 +200,10 @@ function continueInNewTask(
   delete state.commands[task.id]
   state.commands[state.tasks.nextId] = command
   context.cause = command
-  const { stdin, machine, isIsolated } = task.args[0] as CommandLine
+  const { stdin, machine, user, isIsolated } = task.args[0] as CommandLine
   const target = {
     ...(machine === undefined ? {} : { machine }),
+    ...(user === undefined ? {} : { user }),
     ...(isIsolated === true ? { isIsolated } : {}),
   }
   runner.start(state, 'runLine', [deepFreeze({ stdin, shell, ...target })], context)
