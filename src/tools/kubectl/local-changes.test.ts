@@ -63,3 +63,9 @@ test('kubectl cluster-info dump prints objects and logs, or writes them to files
   const { stderr } = terminal.type('kubectl cluster-info dump --output-directory=.kube/config')
   expect(stderr).toContain('error: open /home/learner/.kube/config/nodes.json: ')
 })
+
+test('set changes the Pod template of a CronJob', () => {
+  run('kubectl create cronjob nightly --image=busybox --schedule="0 0 1 1 *"')
+  run('kubectl set image cronjob/nightly nightly=alpine; kubectl set env cronjob/nightly A=b')
+  expect(run('kubectl get cronjob nightly -o jsonpath="{..image} {..env[0].value}"')).toBe('alpine b')
+})

@@ -318,9 +318,17 @@ export function* patchResourceInfo(
 export const pathOf = ({ type, namespace, name }: Target, subresource?: string): string =>
   resourcePath(type, namespace, name, subresource)
 
+/** Returns the path of the Pod spec within an object of the given type. */
+export function podSpecPathOf({ kind }: ResourceType): readonly string[] {
+  if (kind === 'Pod') return ['spec']
+  return kind === 'CronJob'
+    ? ['spec', 'jobTemplate', 'spec', 'template', 'spec']
+    : ['spec', 'template', 'spec']
+}
+
 /** The spec of a Pod, or of a workload's Pod template. */
 export const podSpecOf = ({ type, object }: ResourceInfo): Json | undefined =>
-  type.kind === 'Pod' ? object.spec : getField(object, 'spec', 'template', 'spec')
+  getField(object, ...podSpecPathOf(type))
 
 export const toObjectTarget = ({ type, object }: ResourceInfo): Target => ({
   type,

@@ -8,7 +8,7 @@ import { asJsonObject, getArray, getString, nameOf } from '../../shared/fields.t
 import type { Invocation } from '../command.ts'
 import { changeCausePatch } from '../command.ts'
 import type { ResourceInfo } from '../objects.ts'
-import { patchResourceInfo, podSpecOf, withTypeMeta } from '../objects.ts'
+import { patchResourceInfo, podSpecOf, podSpecPathOf, withTypeMeta } from '../objects.ts'
 import { createResultPrinter } from '../print/result.ts'
 
 /**
@@ -89,7 +89,7 @@ export function* patchPodSpecs(
     if (patch === null) continue
     const body = {
       ...changeCausePatch(invocation),
-      spec: info.type.kind === 'Pod' ? patch : { template: { spec: patch } },
+      ...podSpecPathOf(info.type).reduceRight<JsonObject>((value, key) => ({ [key]: value }), patch),
     }
     const result = yield* patchResourceInfo(
       invocation,
