@@ -14,6 +14,7 @@ import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
 import { buildEtcdKey } from '../served-kinds/served-kinds.ts'
 import { resolveServiceEndpoint } from '../webhooks/webhook-client.ts'
+import { proxySubpathOf } from './proxy-path.ts'
 
 const TIMEOUT_SECONDS = 30
 /** Matches `[scheme:]name[:port]`, such as `web`, `web:http` or `https:web:443`. */
@@ -60,7 +61,7 @@ export function* serveProxy(call: ResourceCall): Task<HttpResponse> {
 const serializeBody = (body: unknown): string => (typeof body === 'string' ? body : JSON.stringify(body))
 
 function buildProxiedPath({ request: { path, query } }: ResourceCall): string {
-  const subpath = path.slice(path.indexOf('/proxy') + '/proxy'.length) || '/'
+  const subpath = proxySubpathOf(path)
   const search = Object.entries(query).map(
     ([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`,
   )
