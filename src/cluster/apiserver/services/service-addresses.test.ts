@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../api/objects.ts'
 import { ApiserverHarness, responseObject } from '../testing/apiserver-harness.ts'
+import { allocateServiceAddresses } from './service-addresses.ts'
 
 const SERVICES = '/api/v1/namespaces/default/services'
 const MERGE = { 'content-type': 'application/merge-patch+json' }
@@ -115,4 +116,11 @@ test('a LoadBalancer with the Local traffic policy gets a health check node port
   expect(responseObject<Service>(patched).spec).not.toHaveProperty('healthCheckNodePort')
   harness.advance(0.1)
   expect(harness.server.addresses.ports.size).toBe(0)
+})
+
+test('a rejected Service releases its random node ports', () => {
+  const state = { addresses: new Map<string, string>(), ports: new Map<string, string>() }
+  const service = makeService('a', { type: 'NodePort', ports: [{ port: 80 }, { port: 81, nodePort: 1 }] })
+  expect(allocateServiceAddresses(state, service as Service, null, () => 0).ok).toBe(false)
+  expect(state.ports.size).toBe(0)
 })

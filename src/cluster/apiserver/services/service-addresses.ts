@@ -71,6 +71,7 @@ export function allocateServiceAddresses(
     owner: ownerOf(object),
     isNew: old === null,
     random,
+    randomPorts: [],
   }
   let result: AllocationResult = { ok: true, service: object as Service }
   for (const step of [allocateClusterIP, allocateNodePorts, allocateHealthCheckNodePort]) {
@@ -78,6 +79,7 @@ export function allocateServiceAddresses(
     result = step(context, service)
     if (result.ok) continue
     releaseServiceAddresses(state, service, old)
+    for (const port of context.randomPorts) state.ports.delete(String(port))
     return result
   }
   return result
@@ -90,6 +92,8 @@ interface AllocationContext {
   readonly portRange: PortRange
   readonly isDryRun: boolean
   readonly random: () => number
+  /** The ports picked so far. A step that fails returns no Service from which to release them. */
+  readonly randomPorts: number[]
 }
 
 const successResult = (service: Service): AllocationResult => ({ ok: true, service })
@@ -194,7 +198,13 @@ function claimPort(
  * Claims a random free port, using the reserved ports at the bottom of the range only when the rest is full.
  * Returns 0 if no port is free.
  */
-function claimFreePort({ state, owner, random, portRange: { base, size } }: AllocationContext): number {
+function claimFreePort({
+  state,
+  owner,
+  random,
+  randomPorts,
+  portRange: { base, size },
+}: AllocationContext): number {
   const reservedCount = countReservedPorts(size)
   const dynamicCount = size - reservedCount
   const startOffset = Math.floor(random() * dynamicCount)
@@ -203,6 +213,7 @@ function claimFreePort({ state, owner, random, portRange: { base, size } }: Allo
     const port = base + offset
     if (state.ports.has(String(port))) continue
     state.ports.set(String(port), owner)
+    randomPorts.push(port)
     return port
   }
   return 0
