@@ -66,3 +66,9 @@ test('runs a Chinese-only file, both directly and from a shared link', async () 
     expect(scenario?.title).toEqual({ en: '第一步', 'zh-CN': '第一步' })
   }
 })
+
+test('regular expressions in never count toward the limit', () => {
+  const expectations = Array.from({ length: 30 }, () => ({ never: { object: Array(17).fill('/a/') } }))
+  const file = CHINESE_ONLY.replace('    milestones:', `    expect: ${JSON.stringify(expectations)}\n$&`)
+  expect(() => parseScenario(file)).toThrow('510 regular expressions')
+})

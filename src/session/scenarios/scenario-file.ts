@@ -170,7 +170,10 @@ function checkPatterns({ chapters, experiment }: Scenario): void {
       ...expect,
       ...operations.flatMap((operation) => ('until' in operation ? operation.until : [])),
     ]
-    for (const expectation of expectations) if ('event' in expectation) factPatterns.push(expectation.event)
+    for (const expectation of expectations) {
+      if ('event' in expectation) factPatterns.push(expectation.event)
+      if ('never' in expectation) factPatterns.push(expectation.never)
+    }
     for (const pattern of factPatterns)
       count += Object.values(pattern)
         .flat()
