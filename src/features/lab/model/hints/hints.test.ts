@@ -363,6 +363,10 @@ const CASES_BY_HINT: Readonly<Record<string, readonly HintCase[]>> = {
   ],
   'which-port': [['kubectl expose deployment stuck', 'kubectl expose deployment stuck --port=80']],
   'created-again': [
+    [
+      'kubectl create deployment preview --image=nginx --replicas=2 -n staging',
+      'kubectl scale deployment/preview -n staging --replicas=2',
+    ],
     ['kubectl create deployment web --image=nginx --replicas=5', 'kubectl scale deployment/web --replicas=5'],
     [
       'kubectl create deployment web --image=redis --replicas=3',

@@ -131,12 +131,13 @@ const alreadyExists: CommandHint = {
   outputPattern: /(deployments.apps|pods) "[^"]*" already exists/,
   find({ kubectl, argv }, cluster) {
     if (kubectl === null || !Object.hasOwn(RESOURCE_BY_CREATE_COMMAND, kubectl.path)) return null
-    const [workload] = cluster.findByName(argv[kubectl.argIndexes[0] ?? 0] ?? '', [
-      RESOURCE_BY_CREATE_COMMAND[kubectl.path] ?? '',
-    ])
-    if (workload === undefined) return null
     const getFlagValue = (flag: string) =>
       kubectl.flags.find(({ spec }) => spec?.name === flag)?.value ?? null
+    const namespace = getFlagValue('namespace') ?? cluster.namespace
+    const workload = cluster
+      .findByName(argv[kubectl.argIndexes[0] ?? 0] ?? '', [RESOURCE_BY_CREATE_COMMAND[kubectl.path] ?? ''])
+      .find((candidate) => candidate.namespace === namespace)
+    if (workload === undefined) return null
     const [image, replicas] = [getFlagValue('image'), getFlagValue('replicas')]
     const spec = specOf<Deployment['spec'] & Pod['spec']>(workload)
     const [container] = (spec.template?.spec ?? spec).containers ?? []
