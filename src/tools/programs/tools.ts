@@ -14,6 +14,19 @@ import { KEY_PROGRAMS } from './key-programs.ts'
 import type { Tools } from './lazy.ts'
 import { getInstalledFiles, MACHINE_SOFTWARE, runOnMachine, SSH_PROGRAMS } from './machine-programs.ts'
 
+/** Separates minikube's own flags from the remote command. Everything after `--` belongs to the command. */
+function parseMinikubeSshArgs(args: readonly string[]): { nodeName: string; commandArgs: readonly string[] } {
+  let nodeName = 'node-1'
+  const commandArgs: string[] = []
+  const rest = [...args]
+  for (let arg = rest.shift(); arg !== undefined && arg !== '--'; arg = rest.shift()) {
+    if (arg === '-n' || arg === '--node') nodeName = rest.shift() ?? ''
+    else if (arg.startsWith('--node=')) nodeName = arg.slice('--node='.length)
+    else if (commandArgs.length > 0 || !arg.startsWith('-')) commandArgs.push(arg)
+  }
+  return { nodeName, commandArgs: [...commandArgs, ...rest] }
+}
+
 const clusterTool: LongProgram = function* (run) {
   const { name, args, streams } = run
   // minikube bundles kubectl, as in `minikube kubectl -- get pods`.
@@ -22,10 +35,7 @@ const clusterTool: LongProgram = function* (run) {
     return yield* run.run(['kubectl', ...commandArgs])
   }
   if (name === 'minikube' && args[0] === 'ssh') {
-    const nodeFlagIndex = args.findIndex((arg) => arg === '-n' || arg === '--node')
-    const nodeNameIndex = nodeFlagIndex < 0 ? undefined : nodeFlagIndex + 1
-    const nodeName = nodeNameIndex === undefined ? 'node-1' : (args[nodeNameIndex] ?? '')
-    const commandArgs = args.filter((arg, i) => i > 0 && i !== nodeNameIndex && !arg.startsWith('-'))
+    const { nodeName, commandArgs } = parseMinikubeSshArgs(args.slice(1))
     return yield* enterNode(run, nodeName, commandArgs, MACHINE_SOFTWARE)
   }
   if (name === 'minikube' && args.join(' ') === 'addons enable ingress') {
