@@ -69,3 +69,9 @@ test('set changes the Pod template of a CronJob', () => {
   run('kubectl set image cronjob/nightly nightly=alpine; kubectl set env cronjob/nightly A=b')
   expect(run('kubectl get cronjob nightly -o jsonpath="{..image} {..env[0].value}"')).toBe('alpine b')
 })
+
+test('run applies overrides as a JSON patch', () => {
+  const patch = '[{"op":"replace","path":"/spec/containers/0/image","value":"redis"}]'
+  const flags = `--override-type=json --overrides='${patch}' --dry-run=client -o jsonpath={..image}`
+  expect(run(`kubectl run a --image=nginx ${flags}`)).toBe('redis')
+})

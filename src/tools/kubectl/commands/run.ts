@@ -1,5 +1,6 @@
 // `kubectl run` creates a Pod, and attaches to it with `-it`. Models kubectl/pkg/cmd/run.
 
+import { applyJsonPatch } from '../../../cluster/api/patches/json-patch.ts'
 import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
 import { applyStrategicMergePatch } from '../../../cluster/api/patches/strategic-merge-patch.ts'
 import type { Json, JsonObject } from '../../../simulator/json.ts'
@@ -130,10 +131,15 @@ function buildPod(invocation: Invocation): JsonObject {
 function applyOverrides(pod: JsonObject, { flags }: Invocation): JsonObject {
   const overrides = flags.text('overrides')
   if (overrides === '') return pod
-  const isStrategic = flags.text('override-type') === 'strategic'
+  const type = flags.text('override-type')
   const patch = parseOverrides(overrides)
+  if (type === 'json') {
+    const patched = applyJsonPatch(pod, patch)
+    if ('error' in patched) throw failure(patched.error)
+    return asJsonObject(patched.value)
+  }
   if (!isJsonObject(patch)) throw failure('Invalid JSON Patch: the overrides are no object')
-  if (!isStrategic) return asJsonObject(applyMergePatch(pod, patch))
+  if (type !== 'strategic') return asJsonObject(applyMergePatch(pod, patch))
   const result = applyStrategicMergePatch('Pod', pod, patch)
   if ('error' in result) throw failure(`Invalid JSON Patch: ${result.error}`)
   return asJsonObject(result.value)
