@@ -115,7 +115,7 @@ function matchesImage(name: string, image: string): boolean {
   if (name.endsWith('*'))
     return image.startsWith(name.slice(0, -1)) || fullRepository.startsWith(name.slice(0, -1))
   const { registry, repository, tag } = parseImage(name)
-  const hasTag = name.slice(name.lastIndexOf('/')).includes(':')
+  const hasTag = name.slice(name.lastIndexOf('/') + 1).includes(':')
   return fullRepository === `${registry}/${repository}` && (!hasTag || tag === reference.tag)
 }
 
