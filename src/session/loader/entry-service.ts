@@ -26,6 +26,12 @@ export interface EntryService {
 
 const namespacedNameOf = (object: JsonObject): string => `${namespaceOf(object)}/${nameOf(object)}`
 
+/** The default for `policyTypes` always includes `Ingress`. */
+function appliesToIngress(policy: JsonObject): boolean {
+  const types = getArray(policy, 'spec', 'policyTypes')
+  return types.length === 0 || types.includes('Ingress')
+}
+
 /**
  * Returns true if NetworkPolicies admit only specific clients, such as an ingress controller that this
  * cluster doesn't run.
@@ -34,6 +40,7 @@ function isRestrictedByPolicy(service: JsonObject, policies: readonly JsonObject
   const labels = toLabels(getMap(service, 'spec', 'selector'))
   const matchingPolicies = policies.filter(
     (policy) =>
+      appliesToIngress(policy) &&
       namespaceOf(policy) === namespaceOf(service) &&
       matchesLabelSelector(getField(policy, 'spec', 'podSelector'), labels),
   )

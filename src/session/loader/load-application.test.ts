@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { findEntryService } from './entry-service.ts'
 import { fitApplication, readApplication } from './load-application.ts'
 import {
   findLoadedObject,
@@ -337,4 +338,12 @@ describe('machines', () => {
       '"nodeSelector":{"kubernetes.io/os":"linux"}',
     )
   })
+})
+
+test('an egress policy does not restrict the entry Service', () => {
+  const service = object('Service', 'web', { spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } })
+  const policy = (policyTypes: readonly string[]) =>
+    object('NetworkPolicy', 'deny', { spec: { podSelector: {}, policyTypes } }, 'networking.k8s.io/v1')
+  expect(findEntryService(readObjects(service, policy(['Egress'])))).not.toBeNull()
+  expect(findEntryService(readObjects(service, policy([])))).toBeNull()
 })
