@@ -176,3 +176,7 @@ test.each([
 test('printf in a command substitution assigns no variable', () => {
   expect(new Computer().sh('x=old; echo "$(printf %s x; echo " $x")"').stdout).toBe('x old\n')
 })
+
+test('logical operators evaluate their left operand once', () => {
+  expect(new Computer().sh('i=1; j=0; echo $((i++ && 1)) $((j++ || 0)) $i $j').stdout).toBe('1 0 2 1\n')
+})

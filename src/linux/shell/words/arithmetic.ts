@@ -64,10 +64,10 @@ export function* calculate(
     case 'ArithmeticBinary': {
       const { operator, left, right } = expression
       if (right.type === 'ArithmeticWord' && right.value === '') throw new ExpansionError('operand expected')
-      if (operator === '&&' && (yield* calculate(left, context, depth)) === 0n) return 0n
-      if (operator === '||' && (yield* calculate(left, context, depth)) !== 0n) return 1n
       const isAssignment = operator.endsWith('=') && !['==', '!=', '<=', '>='].includes(operator)
       const a = operator === '=' ? 0n : yield* calculate(left, context, depth)
+      if (operator === '&&' && a === 0n) return 0n
+      if (operator === '||' && a !== 0n) return 1n
       const b = yield* calculate(right, context, depth)
       if (!isAssignment) return applyBinary(operator, a, b)
       const value = operator === '=' ? b : applyBinary(operator.slice(0, -1), a, b)
