@@ -180,3 +180,7 @@ test('printf in a command substitution assigns no variable', () => {
 test('logical operators evaluate their left operand once', () => {
   expect(new Computer().sh('i=1; j=0; echo $((i++ && 1)) $((j++ || 0)) $i $j').stdout).toBe('1 0 2 1\n')
 })
+
+test('sed writes to a file whose name starts with w', () => {
+  expect(new Computer(FILES).sh('cd /data; sed -n "s/one/1/w word" a.txt; cat word').stdout).toBe('1\n')
+})

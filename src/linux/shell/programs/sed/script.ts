@@ -277,7 +277,10 @@ export class SedParser {
     if (patternSource === null || replacement === null) throw new SedError("unterminated `s' command")
     const flags = this.readWhile(/[gpiImMe\d]/)
     const isToFile = this.script.charAt(this.offset) === 'w'
-    if (isToFile) this.skip(/[w \t]/)
+    if (isToFile) {
+      this.offset++
+      this.skip(/[ \t]/)
+    }
     const file = isToFile ? this.readWhile(/[^\n]/) : undefined
     this.skip(/[ \t]/)
     if (/^[^;}\n#]/.test(this.script.slice(this.offset, this.offset + 1))) {
