@@ -150,3 +150,8 @@ test('image inspect ignores a container of the same name', () => {
   expect(runOnControlPlane('docker inspect busybox')).toContain('"State"')
   expect(runOnControlPlane('docker image inspect busybox')).toContain('"RepoTags"')
 })
+
+test('logs -f starts at the tail', () => {
+  runOnControlPlane('docker run --name followed busybox sh -c "echo a; echo b"')
+  expect(runOnControlPlane('docker logs -f --tail 1 followed')).toBe('b\n')
+})

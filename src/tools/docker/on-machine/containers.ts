@@ -209,12 +209,25 @@ export function* runContainer(
   return exitCode
 }
 
+function lastLinesOf(text: string, count: number | null): string {
+  if (count === null || count < 0) return text
+  const lines = text.split(/(?<=\n)/)
+  return count === 0 ? '' : lines.slice(-count).join('')
+}
+
 /** Prints the log until the container has ended. Returns its exit code. */
-export function* followLogs({ streams }: Run, { id }: LocalContainer): Task<number> {
-  for (let printedLength = 0; ; ) {
+export function* followLogs(
+  { streams }: Run,
+  { id }: LocalContainer,
+  tailLines: number | null = null,
+  timestamps = false,
+): Task<number> {
+  for (let printedLength: number | null = null; ; ) {
     const status = (yield* listContainerStatuses()).find((candidate) => candidate.id === id)
-    const { text } = yield* callCri({ method: 'ContainerLog', containerId: id, timestamps: false })
-    yield* streams.stdout.write(text.slice(printedLength))
+    const { text } = yield* callCri({ method: 'ContainerLog', containerId: id, timestamps })
+    yield* streams.stdout.write(
+      printedLength === null ? lastLinesOf(text, tailLines) : text.slice(printedLength),
+    )
     printedLength = text.length
     if (status?.state !== 'CONTAINER_RUNNING') return status?.exitCode ?? 0
     yield* sleep(POLL_INTERVAL)

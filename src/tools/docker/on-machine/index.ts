@@ -182,8 +182,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     flags: [flag('follow', 'bool', 'f'), flag('tail', 'text', 'n'), flag('timestamps', 'bool', 't')],
     *action(run, [name = ''], flags) {
       const container = yield* findContainer(name)
-      if (flags.bool('follow')) return yield* followLogs(run, container)
       const tailLines = parseTailLines(flags)
+      if (flags.bool('follow')) return yield* followLogs(run, container, tailLines, flags.bool('timestamps'))
       const { text } = yield* callCri({
         method: 'ContainerLog',
         containerId: container.id,
