@@ -218,3 +218,9 @@ test('fork bombs and infinite loops do not block other commands', () => {
   expect(terminal.output(endlessOutput).stdout.length).toBeLessThan(3_000_000)
   expect(terminal.type('kubectl exec full -c tool -- echo fine').stdout).toBe('fine\n')
 })
+
+test('the piped text "terminal" is ordinary input', () => {
+  terminal.type('kubectl run piped --image=nginx')
+  terminal.run(20)
+  expect(terminal.type('printf terminal | kubectl exec -i piped -- cat').stdout).toBe('terminal')
+})

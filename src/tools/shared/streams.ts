@@ -17,14 +17,16 @@ const UPGRADE_HEADERS = { connection: 'upgrade', upgrade: 'websocket' }
 /** Matches the kubelet's errors for `exec` and `attach` if the container isn't running. */
 const CONTAINER_NOT_FOUND = /container (?:\S+ )?not found/
 
+export const TERMINAL_INPUT = { source: 'terminal' } as const
+
 export interface Connection {
   readonly pod: JsonObject
   readonly container: string
   /**
-   * The literal `'terminal'` reads input interactively, any other string is sent as the complete stdin, and
+   * `TERMINAL_INPUT` reads input interactively, a string is sent as the complete stdin, and
    * null leaves stdin unattached.
    */
-  readonly input: 'terminal' | string | null
+  readonly input: typeof TERMINAL_INPUT | string | null
   /** True to allocate a TTY. */
   readonly terminal: boolean
 }
@@ -135,11 +137,11 @@ export function* pumpStream(
     yield* onChunk(chunk)
     if (chunk.exitCode !== undefined) return chunk.exitCode
     // Send stdin only after the first chunk arrives, because earlier input would be lost.
-    if (isFirstChunk && input !== null && input !== 'terminal') {
+    if (isFirstChunk && typeof input === 'string') {
       yield* sendInput(id, input)
       yield* sendInput(id, null)
     }
-    if (chunk.prompt !== undefined && input === 'terminal')
+    if (chunk.prompt !== undefined && input === TERMINAL_INPUT)
       yield* sendInput(id, (yield* readLine(chunk.prompt)) ?? END_OF_INPUT)
   }
 }

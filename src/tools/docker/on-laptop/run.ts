@@ -12,7 +12,7 @@ import { onInterrupt, openDockerStream, print, printError } from '../../shared/e
 import { CommandFailure } from '../../shared/failure.ts'
 import type { Flags } from '../../shared/flags.ts'
 import { flag } from '../../shared/flags.ts'
-import { printChunk, pumpStream } from '../../shared/streams.ts'
+import { printChunk, pumpStream, TERMINAL_INPUT } from '../../shared/streams.ts'
 import { callDaemon, propagateExitCode } from './daemon-client.ts'
 
 export const RUN_FLAGS = [
@@ -74,7 +74,7 @@ export function* attachTerminal(container: string, command: readonly string[]): 
   // The real client pings the daemon before every command. A `List` request serves as the ping.
   yield* callDaemon({ method: 'List' })
   try {
-    return yield* pumpStream(yield* openDockerStream(container, command), 'terminal', printChunk)
+    return yield* pumpStream(yield* openDockerStream(container, command), TERMINAL_INPUT, printChunk)
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     throw new CommandFailure(error.stderr.replace(/^error: /, 'Error response from daemon: '), error.exitCode)

@@ -9,7 +9,7 @@ import type { Task } from '../../../simulator/task.ts'
 import { print } from '../../shared/effects.ts'
 import { apiFailure, CommandFailure, failure } from '../../shared/failure.ts'
 import { asJsonObject, getArray, getString, nameOf, namespaceOf } from '../../shared/fields.ts'
-import { attachOrPrintLog } from '../../shared/streams.ts'
+import { attachOrPrintLog, TERMINAL_INPUT } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { Target } from '../objects.ts'
 import { parseTargets } from '../objects.ts'
@@ -58,8 +58,7 @@ function* waitAndAttach({ flags, stdin }: Invocation, target: Target, namespace:
   const usesTty = flags.bool('tty') && stdin === null
   const isRunning = getString(pod, 'status', 'phase') === 'Running'
   if (isRunning && flags.bool('tty')) yield* printAttachNotice(flags)
-  // `stdin` is the piped input, if any. `'terminal'` reads from the user's terminal instead.
-  const input = isStdinOpen ? (stdin ?? 'terminal') : null
+  const input = isStdinOpen ? (stdin ?? TERMINAL_INPUT) : null
   const exitCode = yield* attachOrPrintLog({
     pod,
     container: getString(container, 'name'),

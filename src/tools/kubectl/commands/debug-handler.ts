@@ -10,7 +10,7 @@ import type { Task } from '../../../simulator/task.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import { getArray, getMap, getNumber, getString, nameOf } from '../../shared/fields.ts'
-import { attachOrPrintLog } from '../../shared/streams.ts'
+import { attachOrPrintLog, TERMINAL_INPUT } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { ResourceInfo, Target } from '../objects.ts'
 import { createObject, forEachObject, resolveManifestTarget, toObjectTarget } from '../objects.ts'
@@ -173,8 +173,7 @@ function* attachIfRequested(
   )
   const usesTty = flags.bool('tty') && stdin === null
   if (flags.bool('tty')) yield* printAttachNotice(flags)
-  // `stdin` is the piped input, if any. `'terminal'` reads from the user's terminal instead.
-  const input = flags.bool('stdin') ? (stdin ?? 'terminal') : null
+  const input = flags.bool('stdin') ? (stdin ?? TERMINAL_INPUT) : null
   yield* attachOrPrintLog({ pod, container, input, terminal: usesTty })
   const isEphemeral = statusField === 'ephemeralContainerStatuses'
   if (!isEphemeral || !usesTty) return

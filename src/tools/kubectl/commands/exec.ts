@@ -8,7 +8,7 @@ import { failure, usageError } from '../../shared/failure.ts'
 import { getArray, getField, getString } from '../../shared/fields.ts'
 import { flag } from '../../shared/flags.ts'
 import type { Connection } from '../../shared/streams.ts'
-import { connect, throwOnNonzeroExit } from '../../shared/streams.ts'
+import { connect, TERMINAL_INPUT, throwOnNonzeroExit } from '../../shared/streams.ts'
 import type { Command, Invocation } from '../command.ts'
 import { resolveTargetPods, selectContainers } from '../workloads/target-pods.ts'
 import { printAttachNotice } from './attach-notice.ts'
@@ -37,8 +37,7 @@ function* resolveConnection(invocation: Invocation, pod: JsonObject): Task<Conne
   const terminal = flags.bool('tty') && stdin === null
   if (flags.bool('tty') && !terminal)
     yield* printError('Unable to use a TTY - input is not a terminal or the right kind of file\n')
-  // `stdin` is the piped input, if any. An `input` of `'terminal'` reads from the user's terminal instead.
-  return { pod, container, terminal, input: isStdinOpen ? (stdin ?? 'terminal') : null }
+  return { pod, container, terminal, input: isStdinOpen ? (stdin ?? TERMINAL_INPUT) : null }
 }
 
 export const exec: Command = {
