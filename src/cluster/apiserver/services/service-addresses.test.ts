@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../api/objects.ts'
 import { ApiserverHarness, responseObject } from '../testing/apiserver-harness.ts'
-import { allocateServiceAddresses } from './service-addresses.ts'
+import { allocateServiceAddresses, createServiceAddresses } from './service-addresses.ts'
 
 const SERVICES = '/api/v1/namespaces/default/services'
 const MERGE = { 'content-type': 'application/merge-patch+json' }
@@ -119,7 +119,7 @@ test('a LoadBalancer with the Local traffic policy gets a health check node port
 })
 
 test('a rejected Service releases its random node ports', () => {
-  const state = { addresses: new Map<string, string>(), ports: new Map<string, string>() }
+  const state = createServiceAddresses()
   const service = makeService('a', { type: 'NodePort', ports: [{ port: 80 }, { port: 81, nodePort: 1 }] })
   expect(allocateServiceAddresses(state, service as Service, null, () => 0).ok).toBe(false)
   expect(state.ports.size).toBe(0)
