@@ -52,7 +52,7 @@ function isRestrictedByPolicy(service: JsonObject, policies: readonly JsonObject
  * Returns the backend with the shortest path in the first usable Ingress, or else the first usable
  * LoadBalancer Service, or else null. Services restricted by a NetworkPolicy are skipped.
  */
-export function findEntryService({ objects }: Application): EntryService | null {
+export function findEntryService({ objects }: Pick<Application, 'objects'>): EntryService | null {
   const ofKind = (kind: string) =>
     objects.map(({ object }) => object).filter((object) => kindOf(object) === kind)
   const services = ofKind('Service').filter(
