@@ -69,6 +69,7 @@ test('docker image ls applies its flags and its repository argument', () => {
   terminal.type('docker image pull nginx:1.28; docker image pull busybox:1.37')
   expect(terminal.type('docker image ls -q').stdout).toMatch(/^(?:[0-9a-f]{12}\n){2,}$/)
   expect(terminal.type("docker image ls --format '{{.Tag}}' nginx").stdout).toBe('1.28\n')
+  expect(terminal.type("docker images --format '{{.Tag}}' 'ngin*'").stdout).toBe('1.28\n')
   expect(terminal.type('docker image ls -q nginx:1.27').stdout).toBe('')
 })
 

@@ -2,6 +2,7 @@
 // in docker/go-units.
 
 import type { DockerContainer } from '../../../cluster/api/docker-engine.ts'
+import { compileGlob } from '../../../linux/shell/pattern.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { compileGoTemplate } from '../../go-template/json-template.ts'
 import { now, print } from '../../shared/effects.ts'
@@ -96,18 +97,21 @@ function formatStatus(
   return state === 'restarting' ? `Restarting ${exitDetails}` : `Exited ${exitDetails}`
 }
 
-/** Lists all images, or those that match the `REPOSITORY[:TAG]` argument exactly. */
-export function* listImages([reference]: readonly string[], flags: Flags): Task<void> {
+const toFamiliarName = (name: string): string => name.replace(/^docker\.io\/(?:library\/)?/, '')
+
+/** Lists all images, or those that match the `REPOSITORY[:TAG]` argument, which may be a glob. */
+export function* listImages([reference = '*']: readonly string[], flags: Flags): Task<void> {
   const { images } = yield* callDaemon({ method: 'Images' })
   const shortId = (id: string): string => id.replace('sha256:', '').slice(0, ID_LENGTH)
   const allRows = images.map(({ name, id, sizeBytes }) => {
     const colonIndex = name.lastIndexOf(':')
-    const repository = name.slice(0, colonIndex).replace(/^docker\.io\/(?:library\/)?/, '')
+    const repository = toFamiliarName(name.slice(0, colonIndex))
     return [repository, name.slice(colonIndex + 1), shortId(id), formatHumanSize(sizeBytes)]
   })
+  const pattern = compileGlob(toFamiliarName(reference))
   const rows = allRows.filter(
-    ([repository, tag]) =>
-      reference === undefined || [repository, `${repository}:${tag}`].includes(reference),
+    ([repository = '', tag]) =>
+      pattern.matchesFully(repository) || pattern.matchesFully(`${repository}:${tag}`),
   )
   if (flags.bool('quiet')) return yield* print(rows.map(([, , id]) => `${id}\n`).join(''))
   yield* print(formatTable(IMAGE_TITLES, rows, flags.text('format')))
