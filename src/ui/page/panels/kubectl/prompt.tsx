@@ -57,7 +57,7 @@ function usePrefilledLine(field: RefObject<HTMLInputElement | null>, isEnabled: 
   const shouldSelect = useRef(false)
   useEffect(() => {
     const { draft } = useTerminalInput.getState()
-    if (draft === '' || draft === previousPrefill.current) {
+    if (draft === '' || draft === prefill || draft === previousPrefill.current) {
       shouldSelect.current = true
       setDraft(prefill ?? '')
     }
@@ -88,12 +88,14 @@ function useBufferedKeys(prefill: string | null): void {
  * Fills the input with a command from elsewhere on the page, such as a hint. Any placeholder in it (`NAME`)
  * is selected so that the user can type over it.
  */
-function useSuggestedLine(): void {
+function useSuggestedLine(hasPrefill: boolean): void {
   const suggestedLine = useMode((mode) => mode.suggestedLine)
   useEffect(() => {
     if (suggestedLine === null) return
     useMode.setState({ suggestedLine: null })
-    setDraft(suggestedLine)
+    // An empty suggestion discards the user's text. It may arrive after the prefill, which must survive it.
+    const prefill = hasPrefill ? getLessonCommand(useView.getState()) : null
+    setDraft(suggestedLine === '' ? (prefill ?? '') : suggestedLine)
     // A placeholder is an uppercase word or a run of Chinese characters.
     const placeholder = /\b[A-Z]{4,}\b|[\u4e00-\u9fff]+/.exec(suggestedLine)
     if (placeholder === null) return
@@ -103,7 +105,7 @@ function useSuggestedLine(): void {
       input.focus()
       input.setSelectionRange(placeholder.index, placeholder.index + placeholder[0].length)
     })
-  }, [suggestedLine])
+  }, [suggestedLine, hasPrefill])
 }
 
 /** Returns the resource kinds that the cluster serves, or an empty list until the backend responds. */
@@ -141,7 +143,7 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
   const field = bar?.field ?? localRef
   useAboveKeyboard(field)
   // The order matters: buffered keys are applied to the draft that the first two hooks set.
-  useSuggestedLine()
+  useSuggestedLine(bar === undefined)
   const prefill = usePrefilledLine(field, bar === undefined)
   useBufferedKeys(prefill)
   const kinds = useKinds()
