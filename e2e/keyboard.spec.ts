@@ -255,7 +255,11 @@ test('keyboard shortcuts in the lab', async ({ page, open, context }) => {
   })
 
   await test.step('fast typing reaches the terminal intact, and Space toggles playback when the input is empty', async () => {
-    await page.evaluate(() => window.vitrine!.pause())
+    await page.evaluate(async () => {
+      await window.vitrine!.pause()
+      // Let node-3 finish booting, or one of its processes could start during the command.
+      await window.vitrine!.seek((await window.vitrine!.state()).now + 30_000_000)
+    })
     const { texts } = vitrine
     const output = page.getByRole('log', { name: texts.kubectl.output })
     const before = await vitrine.state()
