@@ -157,7 +157,10 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
     requests: reuseIfEqual(sumRequests(pod.spec.containers), existing?.requests),
     // As in the scheduler, a Pod reserves its requests from its binding until it has finished.
-    reserved: pod.spec.nodeName === undefined || isTerminalPhase(phase) ? NO_REQUESTS : reuseIfEqual(podRequests(pod), existing?.reserved),
+    reserved:
+      pod.spec.nodeName === undefined || isTerminalPhase(phase)
+        ? NO_REQUESTS
+        : reuseIfEqual(podRequests(pod), existing?.reserved),
     accepted: existing?.accepted ?? false,
     sandbox: existing?.sandbox ?? 'absent',
     sandboxIp: existing?.sandboxIp ?? null,
