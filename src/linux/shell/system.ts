@@ -184,7 +184,13 @@ export type ProgramEffect =
    * Starts a concurrent process and returns its PID, or 0 if there are too many processes. A daemon detaches
    * from its parent, so it isn't waited for and its output doesn't reach a terminal.
    */
-  | { readonly effect: 'program-start'; readonly process: ProcessStart; readonly isDaemon?: true }
+  | {
+      readonly effect: 'program-start'
+      readonly process: ProcessStart
+      readonly isDaemon?: true
+      /** Set by `runAsUser`. */
+      readonly user?: string
+    }
   /**
    * Waits for a process and returns its exit code, or 127 if it no longer exists. PID 0 waits for all
    * children, and PID -1 waits only for a signal or the timeout. Returns -1 on timeout, or the negated signal
@@ -249,7 +255,8 @@ export function* runAsUser<R>(user: string, task: Task<R>): Task<R> {
   let next = task.next()
   while (!next.done) {
     const effect = next.value as ProgramEffect
-    next = task.next(yield effect.effect === 'program-step' ? { user, ...effect } : effect)
+    const takesUser = effect.effect === 'program-step' || effect.effect === 'program-start'
+    next = task.next(yield takesUser ? { user, ...effect } : effect)
   }
   return next.value
 }

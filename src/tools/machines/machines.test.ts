@@ -238,8 +238,10 @@ test('commands on a machine replay deterministically from a checkpoint', () => {
   expect(Simulator.restore(options, before).slots()).toHaveLength(simulator.slots().length)
 })
 
-test('a long loop keeps the user of the login', () => {
+test('long loops and background jobs keep the user of the login', () => {
   const session = new Terminal(1)
   for (const line of ['ssh node-1', 'useradd -m ann', 'su ann']) session.type(line)
   expect(run('i=0; while [ $i -lt 101 ]; do i=$((i+1)); done; whoami', session)).toMatch(/^ann\n/)
+  expect(run('whoami & wait', session)).toMatch(/^ann$/m)
+  expect(run('ssh node-1 "whoami & wait"', session)).toMatch(/^root$/m)
 })

@@ -77,6 +77,8 @@ export interface LogInEffect extends Effect {
 export interface StartRemoteProcessEffect extends Effect {
   readonly effect: 'start-on'
   readonly machine: string
+  /** Default: root. */
+  readonly user?: string
   readonly process: ProcessStart
 }
 

@@ -129,7 +129,7 @@ function routeEffect(machine: string, effect: Exclude<RemoteEffect, { effect: 'p
       return targetedEffect
     }
     case 'program-start': {
-      const start: StartRemoteProcessEffect = { effect: 'start-on', machine, process: effect.process }
+      const start: StartRemoteProcessEffect = { ...effect, effect: 'start-on', machine }
       return start
     }
     case 'program-request':

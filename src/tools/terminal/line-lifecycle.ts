@@ -38,6 +38,13 @@ const MAX_CONCURRENT_COMMANDS = 20
 export const commandSeqOf = (state: TerminalState, { id, cause }: Pick<TaskState, 'id' | 'cause'>): number =>
   state.commands[id] ?? cause
 
+type LineTarget = Pick<CommandLine, 'machine' | 'user'>
+
+const pickTarget = ({ machine, user }: LineTarget): LineTarget => ({
+  ...(machine === undefined ? {} : { machine }),
+  ...(user === undefined ? {} : { user }),
+})
+
 export function startLine(
   runner: Runner,
   state: TerminalState,
@@ -100,17 +107,15 @@ export function startScript(
 export function startJob(
   runner: Runner,
   state: TerminalState,
-  process: ProcessStart,
+  start: LineTarget & { readonly process: ProcessStart },
   parent: TaskState,
   context: Context,
-  machine?: string,
 ): number {
   if (Object.keys(state.commands).length >= MAX_CONCURRENT_COMMANDS) return 0
   const id = state.tasks.nextId
   state.commands[id] = commandSeqOf(state, parent)
-  const line = buildJobCommandLine(process, state.tasks, parent, context.clock)
-  const target = machine === undefined ? {} : { machine }
-  runner.start(state, 'runLine', [deepFreeze({ ...line, ...target })], context)
+  const line = buildJobCommandLine(start.process, state.tasks, parent, context.clock)
+  runner.start(state, 'runLine', [deepFreeze({ ...line, ...pickTarget(start) })], context)
   return id
 }
 
@@ -200,12 +205,9 @@ function continueInNewTask(
   delete state.commands[task.id]
   state.commands[state.tasks.nextId] = command
   context.cause = command
-  const { stdin, machine, user, isIsolated } = task.args[0] as CommandLine
-  const target = {
-    ...(machine === undefined ? {} : { machine }),
-    ...(user === undefined ? {} : { user }),
-    ...(isIsolated === true ? { isIsolated } : {}),
-  }
+  const line = task.args[0] as CommandLine
+  const { stdin, isIsolated } = line
+  const target = { ...pickTarget(line), ...(isIsolated === true ? { isIsolated } : {}) }
   runner.start(state, 'runLine', [deepFreeze({ stdin, shell, ...target })], context)
 }
 

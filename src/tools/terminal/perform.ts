@@ -84,7 +84,7 @@ export function performTerminalEffect(
     case 'log-in':
       return pushLogin(state, computerEffect, token, commandSeqOf(state, task), context)
     case 'start-on':
-      return { value: startJob(runner, state, computerEffect.process, task, context, computerEffect.machine) }
+      return { value: startJob(runner, state, computerEffect, task, context) }
     case 'request-from-machine':
       return routeNetworkRequest(
         runner,
@@ -145,8 +145,7 @@ function performShellEffect(
   context: Context,
   task: TaskState,
 ): Outcome {
-  if (effect.effect === 'program-start')
-    return { value: startJob(runner, state, effect.process, task, context) }
+  if (effect.effect === 'program-start') return { value: startJob(runner, state, effect, task, context) }
   if (effect.effect === 'program-wait')
     return waitForJob(state.laptop.jobs, state.tasks, effect, token, context)
   if (effect.effect === 'program-request')
