@@ -4,11 +4,13 @@ import { startCluster } from '../testing/cluster-harness.ts'
 
 const GET = 'get pods'
 const CREATE = 'create configmap greeting --from-literal=a=b'
+const UNAUTHORIZED = 'error: You must be logged in to the server (Unauthorized)'
 const REFUSED =
   'The connection to the server kube-apiserver-1:6443 was refused - did you specify the right host or port?'
 
 test.each([
-  ['certificate-expired', 'kubectl', {}, GET, 'error: You must be logged in to the server (Unauthorized)'],
+  ['certificate-expired', 'kubectl', {}, GET, UNAUTHORIZED],
+  ['certificate-expired', 'kubectl', {}, 'get --raw /metrics', UNAUTHORIZED],
   ['certificate-expired', 'kubectl', {}, CREATE, 'error: failed to create configmap: Unauthorized'],
   [
     'apiserver-overload',

@@ -24,8 +24,8 @@ export function overloadedStatus({ request }: RequestMessage): Status {
   return tooManyRequests(kindId === '' ? text : `${text} (${requestSummary})`, TOO_MANY_REQUESTS_BODY)
 }
 
-/** Returns an error status, or null if the request may proceed. */
-export function precheckRequest(message: RequestMessage, seq: number, context: Context): Status | null {
+/** Returns a 401 status if the request's certificate or token has expired, and null otherwise. */
+export function checkCredentialExpiry(message: RequestMessage, seq: number, context: Context): Status | null {
   if (message.certificate === 'expired' || hasExpiredCertificate(message, context.clock)) {
     const notes = ['x509: certificate has expired or is not yet valid']
     context.trace({ type: 'phase', request: seq, phase: 'authentication', ok: false, notes })
@@ -36,6 +36,11 @@ export function precheckRequest(message: RequestMessage, seq: number, context: C
     context.trace({ type: 'phase', request: seq, phase: 'authentication', ok: false, notes })
     return unauthorized()
   }
+  return null
+}
+
+/** Returns a 429 status if the `overload` fault rejects the request, and null otherwise. */
+export function checkOverload(message: RequestMessage, context: Context): Status | null {
   const rejectionPercent = context.impairment('overload')
   if (typeof rejectionPercent !== 'number' || hasReservedSeats(message)) return null
   return context.random() * 100 < rejectionPercent ? overloadedStatus(message) : null

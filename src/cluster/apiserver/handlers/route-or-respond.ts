@@ -1,5 +1,5 @@
 // The first stage of request handling. Discovery, reviews (such as SubjectAccessReview) and requests that
-// `precheckRequest` rejects get an immediate response, without passing through flow control or starting a
+// `prechecks.ts` rejects get an immediate response, without passing through flow control or starting a
 // task.
 
 import type { Context } from '../../../simulator/process.ts'
@@ -23,7 +23,7 @@ import { getCachedObject } from '../watch-cache/watch-cache.ts'
 import { respondToExpectation } from './check-access.ts'
 import { serveNonResourcePath } from './discovery.ts'
 import { isHealthPath } from './health.ts'
-import { precheckRequest } from './prechecks.ts'
+import { checkCredentialExpiry, checkOverload } from './prechecks.ts'
 
 /**
  * Returns the request's route, an immediate response, or `health` for an authorized request to a health
@@ -47,9 +47,11 @@ export function routeOrRespond(
     if (message.request.headers.expect === '100-continue' && message.request.body === undefined)
       return respondToExpectation(state, message, seq, context)
     const route = resolveRoute(state, message.request)
+    const expiryRejection = checkCredentialExpiry(message, seq, context)
+    if (expiryRejection !== null) return respondStatus(expiryRejection)
     if (route.type === 'plain') return serveNonResourceRequest(state, message, unavailable, context)
-    const rejection = precheckRequest(message, seq, context)
-    if (rejection !== null) return respondStatus(rejection)
+    const overloadRejection = checkOverload(message, context)
+    if (overloadRejection !== null) return respondStatus(overloadRejection)
     if (route.type !== 'not-found') return route
     // Reviews aren't stored kinds, so the router doesn't find them.
     return serveReview(state, message, context.clock) ?? route
