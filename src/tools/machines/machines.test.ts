@@ -32,6 +32,8 @@ describe('running a single command on a machine', () => {
     ['ssh control-plane-1 "kubectl get nodes -o name"', 'node/node-1\nnode/node-2\n'],
     ['ssh node-1 kubectl get nodes', /^The connection to the server localhost:8080 was refused/],
     ['docker exec kind-worker2 hostname', 'node-2\n'],
+    ['docker exec kind-worker2 echo "a; b"', 'a; b\n'],
+    ['minikube ssh "uname -n; whoami"', 'node-1\nroot\n'],
     ['minikube ssh -- hostname', 'node-1\n'],
     ['minikube ssh -- uname -n', 'node-1\n'],
     ['minikube ssh -n node-2 -- uname -n', 'node-2\n'],

@@ -2,6 +2,7 @@
 // of cluster machines, and simulated web pages.
 
 import type { LongProgram } from '../../linux/shell/program.ts'
+import { quoteIfNeeded } from '../../linux/shell/words/quoting.ts'
 import { docker } from '../docker/on-laptop/index.ts'
 import { findDownload } from '../downloads/index.ts'
 import { jq } from '../jq/index.ts'
@@ -36,7 +37,8 @@ const clusterTool: LongProgram = function* (run) {
   }
   if (name === 'minikube' && args[0] === 'ssh') {
     const { nodeName, commandArgs } = parseMinikubeSshArgs(args.slice(1))
-    return yield* enterNode(run, nodeName, commandArgs, MACHINE_SOFTWARE)
+    // Like ssh, minikube joins the arguments without quoting them.
+    return yield* enterNode(run, nodeName, commandArgs.join(' '), MACHINE_SOFTWARE)
   }
   if (name === 'minikube' && args.join(' ') === 'addons enable ingress') {
     const echoCommand = `echo "* The 'ingress' addon is enabled"`
@@ -53,8 +55,10 @@ const dockerClient: LongProgram = function* (run) {
   const { args, streams } = run
   const containerIndex = args.findIndex((arg, i) => i > 0 && !arg.startsWith('-'))
   const container = args[containerIndex] ?? ''
-  if (args[0] === 'exec' && KIND_NODE.test(container))
-    return yield* enterNode(run, container, args.slice(containerIndex + 1), MACHINE_SOFTWARE)
+  if (args[0] === 'exec' && KIND_NODE.test(container)) {
+    const quotedArgs = args.slice(containerIndex + 1).map(quoteIfNeeded)
+    return yield* enterNode(run, container, quotedArgs.join(' '), MACHINE_SOFTWARE)
+  }
   return yield* redirectOutput(streams, docker(args))
 }
 

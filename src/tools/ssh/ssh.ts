@@ -178,21 +178,22 @@ const sudoOnMachine: LongProgram = function* (run) {
 
 export const ROOT_PROGRAMS: Readonly<Record<string, LongProgram>> = { su, sudo: sudoOnMachine }
 
-/** `docker exec` and `minikube ssh` for a node of a local cluster, which is a container or a virtual machine on the user's computer. */
+/**
+ * Implements `docker exec` and `minikube ssh` for a node of a local cluster.
+ * @param command a line for the node's shell to parse
+ */
 export function* enterNode(
   run: Run,
   host: string,
-  args: readonly string[],
+  command: string,
   software: MachineSoftware,
 ): Task<number> {
   const machine = yield* connectToHost(run, host)
   if (typeof machine === 'number') return machine
-  const isShell = args.length === 0 || /^(?:\/bin\/)?(?:ba)?sh(?: -l)?$/.test(args.join(' '))
+  const isShell = command === '' || /^(?:\/bin\/)?(?:ba)?sh(?: -l)?$/.test(command)
   if (isShell && run.streams.stdin instanceof OpenInput) return yield* runInteractiveSession(run, machine)
-  return yield* runRemoteCommand(run, machine, args.map(shellQuote).join(' '), software)
+  return yield* runRemoteCommand(run, machine, command, software)
 }
-
-const shellQuote = (arg: string): string => `'${arg.replaceAll("'", "'\\''")}'`
 
 const SSH_OPTION_WITH_VALUE = /^-[a-zA-Z]*[bcDEeFIiJLlmOopQRSWw]$/
 
