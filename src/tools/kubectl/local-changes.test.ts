@@ -75,3 +75,8 @@ test('run applies overrides as a JSON patch', () => {
   const flags = `--override-type=json --overrides='${patch}' --dry-run=client -o jsonpath={..image}`
   expect(run(`kubectl run a --image=nginx ${flags}`)).toBe('redis')
 })
+
+test('run rejects an unknown override type', () => {
+  const flags = "--override-type=yaml --overrides='{}' --dry-run=client"
+  expect(run(`kubectl run a --image=nginx ${flags}`)).toBe('error: invalid override type: yaml\n')
+})

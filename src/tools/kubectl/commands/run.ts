@@ -131,7 +131,8 @@ function buildPod(invocation: Invocation): JsonObject {
 function applyOverrides(pod: JsonObject, { flags }: Invocation): JsonObject {
   const overrides = flags.text('overrides')
   if (overrides === '') return pod
-  const type = flags.text('override-type')
+  const type = flags.text('override-type') || 'merge'
+  if (!['json', 'merge', 'strategic'].includes(type)) throw failure(`invalid override type: ${type}`)
   const patch = parseOverrides(overrides)
   if (type === 'json') {
     const patched = applyJsonPatch(pod, patch)
@@ -139,7 +140,7 @@ function applyOverrides(pod: JsonObject, { flags }: Invocation): JsonObject {
     return asJsonObject(patched.value)
   }
   if (!isJsonObject(patch)) throw failure('Invalid JSON Patch: the overrides are no object')
-  if (type !== 'strategic') return asJsonObject(applyMergePatch(pod, patch))
+  if (type === 'merge') return asJsonObject(applyMergePatch(pod, patch))
   const result = applyStrategicMergePatch('Pod', pod, patch)
   if ('error' in result) throw failure(`Invalid JSON Patch: ${result.error}`)
   return asJsonObject(result.value)
