@@ -37,6 +37,7 @@ describe('running a single command on a machine', () => {
     ['minikube ssh -- hostname', 'node-1\n'],
     ['minikube ssh -- uname -n', 'node-1\n'],
     ['minikube ssh -n node-2 -- uname -n', 'node-2\n'],
+    ['ssh node-1 "snap install jq yq; snap list"', /Publisher\njq .*\nyq .*\n$/],
     ['ssh node-1 ssh node-2 hostname', 'node-2\n'],
     ['ssh nobody', 'ssh: Could not resolve hostname nobody: Name or service not known\n'],
     ['ssh node-1 ls /etc/kubernetes', 'kubelet.conf\nmanifests\npki\n'],

@@ -74,7 +74,8 @@ const snap: Program = (call) => {
           call.err += `snap "${name}" is already installed, see 'snap help refresh'\n`
           continue
         }
-        saveInstalledSnaps([...installedSnaps, name])
+        installedSnaps.push(name)
+        saveInstalledSnaps(installedSnaps)
         if (name === MICROK8S)
           for (const directory of BIN_DIRS) {
             catchFileError(() => mkdirAll(files, directory))
