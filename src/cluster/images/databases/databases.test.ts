@@ -29,6 +29,11 @@ describe('redis-cli', () => {
     expect(redis(command)).toBe(output)
   })
 
+  test('rejects INCR on a list', () => {
+    redis('rpush queue a')
+    expect(redis('incr queue')).toContain('WRONGTYPE')
+  })
+
   test('supports an interactive session', () => {
     expect(run('kubectl exec -it redis -- redis-cli')).toBe('127.0.0.1:6379> ')
     expect(run('GET greeting')).toBe('"hello"\n127.0.0.1:6379> ')

@@ -43,6 +43,7 @@ export function executeRedisCommand({ args, data, settings }: RedisRequest): Red
       return typeof existing === 'object' ? WRONG_TYPE : { text: text ?? null }
     case 'INCR':
     case 'DECR': {
+      if (typeof existing === 'object') return WRONG_TYPE
       const previous = Number(text ?? '0')
       if (!Number.isInteger(previous)) return NOT_A_NUMBER
       const number = previous + (command === 'INCR' ? 1 : -1)
