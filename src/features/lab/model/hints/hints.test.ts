@@ -248,6 +248,7 @@ const CASES_BY_HINT: Readonly<Record<string, readonly HintCase[]>> = {
     ['kubectl get pods -1 app=web', 'kubectl get pods -l app=web'],
     ['kubectl get pods -I app=web', 'kubectl get pods -l app=web'],
     ['kubectl get pods -0 wide', 'kubectl get pods -o wide'],
+    ['kubectl get pods --o=wide', 'kubectl get pods -o=wide'],
     ['kubectl get pods --pretty', 'kubectl get pods'],
     [
       'kubectl run front --image=nginx --dry-client=client',

@@ -127,7 +127,7 @@ function correctShortFlag(input: TypedCommand, { name, index }: ParsedFlag): Hin
   return suggestCorrection(
     text(`Short flags have one hyphen: \`-${name}\`.`, `短参数只写一个连字符：\`-${name}\`。`),
     FLAGS_EXPLANATION,
-    input.withSplicedArgs(index, 1, `-${name}`),
+    input.withSplicedArgs(index, 1, `-${name}${getValueSuffix(input, index)}`),
   )
 }
 
@@ -150,6 +150,10 @@ function convertFlagToLabel(
   )
 }
 
+/** Returns the `=value` part of an argument with its original quoting, or an empty string. */
+const getValueSuffix = ({ rawArgv }: TypedCommand, index: number): string =>
+  /=.*$/s.exec(rawArgv[index] ?? '')?.[0] ?? ''
+
 const formatFlag = ({ name }: ParsedFlag): string => (name.length === 1 ? `-${name}` : `--${name}`)
 const isPrefixOrPlural = (input: string, name: string): boolean =>
   input.length > 2 && (name.startsWith(input) || input.startsWith(`${name}s`))
@@ -159,7 +163,7 @@ const REMOVED_RUN_FLAGS = /^(generator|schedule|serviceaccount|hostport|save-con
 
 /** @param count The number of arguments to replace. */
 function suggestFlag(input: TypedCommand, flag: ParsedFlag, intendedFlag: string, count = 1) {
-  const value = /=.*$/s.exec(input.rawArgv[flag.index] ?? '')?.[0] ?? ''
+  const value = getValueSuffix(input, flag.index)
   return suggestCorrection(
     text(
       `There’s no flag \`${formatFlag(flag)}\` here, but there’s \`--${intendedFlag}\`.`,
