@@ -130,8 +130,8 @@ function formatVerb(value: GoValue, directive: Directive, budget: OutputBudget):
     if (/^[eEfFgG]$/.test(verb)) return applySignFlag(formatFloat(value, verb, precision), value, flags)
     return verb === 'v' ? formatGoFloat(value) : undefined
   }
-  if (typeof value === 'bigint' || value instanceof GoInt)
-    return formatInteger(BigInt(toJsNumber(value) ?? 0), directive)
+  if (typeof value === 'bigint') return formatInteger(value, directive)
+  if (value instanceof GoInt) return formatInteger(BigInt(toJsNumber(value) ?? 0), directive)
   return verb === 's' || verb === 'v' ? formatGoValue(value, budget) : undefined
 }
 

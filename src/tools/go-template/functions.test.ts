@@ -16,6 +16,10 @@ test('64-bit integers are compared exactly', () => {
   expect([call('eq', args), call('lt', args)]).toEqual([false, true])
 })
 
+test('printf formats 64-bit integers exactly', () => {
+  expect(call('printf', ['%d', 2n ** 53n + 1n])).toBe('9007199254740993')
+})
+
 test('urlquery charges the budget for its output, in addition to printing its arguments', () => {
   const costOf = (name: string): number => {
     const budget = { remaining: 1_000 }
