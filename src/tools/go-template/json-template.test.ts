@@ -39,10 +39,13 @@ test.each([
   ['\n{{end}}', '2: unexpected {{end}}'],
   ['{{nope .items}}', '1: function "nope" not defined'],
   ['{{with $x := .data}}{{end}}{{$x}}', '1: undefined variable "$x"'],
-  [`{{${'('.repeat(4_000)}.${')'.repeat(4_000)}}}`, '1: max expression depth exceeded'],
-  ['{{if .}}'.repeat(20_000), '1: max expression depth exceeded'],
 ])('fails to parse %s', (template, error) => {
   expect(() => compileGoTemplate(template)).toThrow(error)
+})
+
+test('limits the nesting depth', () => {
+  for (const template of [`{{${'('.repeat(4_000)}.${')'.repeat(4_000)}}}`, '{{if .}}'.repeat(20_000)])
+    expect(() => compileGoTemplate(template)).toThrow('1: max expression depth exceeded')
 })
 
 test('accessing a field of a string is an error', () => {
@@ -52,10 +55,10 @@ test('accessing a field of a string is an error', () => {
 })
 
 test.each([
-  `${'{{range $.items}}'.repeat(30)}x${'{{end}}'.repeat(30)}`,
-  `{{$a := "xxxxxxxx"}}${'{{$a = print $a $a}}'.repeat(40)}`,
-  `{{range .items}}{{range $.items}}${'{{printf "%999d" 1}}'.repeat(20_000)}{{end}}{{end}}`,
-])('%s exceeds the output limit', (template) => {
+  ['nested loops', `${'{{range $.items}}'.repeat(30)}x${'{{end}}'.repeat(30)}`],
+  ['a doubling string', `{{$a := "xxxxxxxx"}}${'{{$a = print $a $a}}'.repeat(40)}`],
+  ['padding', `{{range .items}}{{range $.items}}${'{{printf "%999d" 1}}'.repeat(20_000)}{{end}}{{end}}`],
+])('limits the output of %s', (_name, template) => {
   expect(() => compileGoTemplate(template)(root)).toThrow('the output would be longer than')
 })
 
