@@ -1,6 +1,7 @@
 // Computes the resources that a Pod requests from its node: the greater of its containers' sum (including
 // sidecars) and its peak during initialization, plus overhead. Models PodRequests of
-// component-helpers/resource for CPU, memory and ephemeral storage.
+// component-helpers/resource for CPU, memory and ephemeral storage, as plain numbers. For quotas and output,
+// `computePodResources` covers every resource and limits too, and preserves each quantity's format.
 
 import { milliValue, unitValue } from '../formats/quantity.ts'
 import { someItem } from '../frozen-lists.ts'
