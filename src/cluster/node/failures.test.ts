@@ -393,6 +393,20 @@ test('enforces an active deadline that is added to a running Pod', () => {
   expect(world.pod('web')?.status).toMatchObject({ phase: 'Failed', reason: 'DeadlineExceeded' })
 })
 
+test('records DeadlineExceeded once if the original deadline passes during termination', () => {
+  const world = new NodeWorld({ images: IMAGES })
+  world.createPod('web', {
+    activeDeadlineSeconds: 20,
+    containers: [busybox('trap "" TERM; while true; do sleep 5; done')],
+  })
+  world.runFor(10)
+  world.call('PATCH', '/api/v1/namespaces/default/pods/web', { spec: { activeDeadlineSeconds: 15 } })
+  world.runFor(15)
+  const query = { fieldSelector: 'reason=DeadlineExceeded' }
+  const events = world.call('GET', '/api/v1/namespaces/default/events', undefined, query)
+  expect(events.body).toMatchObject({ items: [{ count: 1 }] })
+})
+
 test('records no DeadlineExceeded Event for a Pod that completed in time', () => {
   const world = new NodeWorld({ images: IMAGES })
   world.createPod('web', {
