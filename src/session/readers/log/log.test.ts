@@ -161,6 +161,14 @@ test('an idle cluster and read-only commands produce no log lines', () => {
   expect(linesAfter(...readOnlyCommands, 120)).toEqual([])
 })
 
+test('garbage collection is logged even if the owner has been recreated', () => {
+  const freeze = { fault: 'process-frozen', target: 'kube-controller-manager-1', for: '4s' }
+  lab.runFromStart(freeze, 'delete deployment web', 'create deployment web --image=nginx', 5)
+  expect(log(lab.session)).toContainEqual(
+    expect.objectContaining({ kind: 'collected', subject: expect.stringMatching(/^ReplicaSet\//) }),
+  )
+})
+
 test('an outage logs one start and one recovery', () => {
   lab.runFromStart(sendRequests, 3, powerOff('node-1'), 90)
   const entries = log(lab.session).filter(({ actor, at }) => actor === 'web' && at > lab.startTime)

@@ -25,7 +25,8 @@ export const ownedObjectRule: LogRule<Change> = (change, _before, after) => {
   if (previous === null) return [fact('created', subject, { message: owner.kind })]
   const resource = KINDS.find(owner.kind)?.resource
   if (resource === undefined || !beginsDeletion(change)) return []
-  const isOrphan = objectAt(after, `${resource}/${previous.metadata.namespace}/${owner.name}`) === undefined
+  const currentOwner = objectAt(after, `${resource}/${previous.metadata.namespace}/${owner.name}`)
+  const isOrphan = currentOwner?.metadata.uid !== owner.uid
   return isOrphan ? [fact('collected', subject)] : []
 }
 
