@@ -56,8 +56,10 @@ export const withText = (
 const isBlank = (text: LocalizedTextInput | undefined): boolean =>
   Object.values(typeof text === 'object' ? text : [text ?? '']).every((value) => (value ?? '').trim() === '')
 
-export const commandLineOf = (operation: DraftOperation): string | undefined =>
-  'shell' in operation ? operation.shell : 'kubectl' in operation ? operation.kubectl : undefined
+export function commandLineOf(operation: DraftOperation): string | undefined {
+  if ('shell' in operation) return operation.shell
+  return 'kubectl' in operation ? operation.kubectl : undefined
+}
 
 /** Inserts steps before the entry at `index`. */
 export function insertSteps(
@@ -82,7 +84,7 @@ export function moveStep(
 
 const SETTLE = { settle: '1m' }
 
-const isWait = (operation: DraftOperation | undefined): boolean =>
+const isWaitOrMissing = (operation: DraftOperation | undefined): boolean =>
   operation === undefined || 'wait' in operation || 'settle' in operation
 
 /**
@@ -93,7 +95,7 @@ export function mergeWithPreviousStep(entries: readonly StepEntry[], index: numb
   const [first, second] = [entries[index - 1], entries[index]]
   if (first === undefined || second === undefined) return entries
   const [before, after] = [first.step.do ?? [], second.step.do ?? []]
-  const separator = isWait(before.at(-1)) || isWait(after[0]) ? [] : [SETTLE]
+  const separator = isWaitOrMissing(before.at(-1)) || isWaitOrMissing(after[0]) ? [] : [SETTLE]
   const mergeNarration = (language: Language): string =>
     [first, second]
       .map(({ step }) => getDraftText(step.say, language).trim())
@@ -135,7 +137,8 @@ const getNonEmptyOperations = ({ do: operations = [] }: DraftStep): DraftOperati
  */
 export function moveFirstStepToSetup({ head, entries: [first, ...entries] }: DraftContent): DraftContent {
   const operations = getNonEmptyOperations(first?.step ?? {})
-  const prepare = [...(head.prepare ?? []), ...operations, ...(isWait(operations.at(-1)) ? [] : [SETTLE])]
+  const settle = isWaitOrMissing(operations.at(-1)) ? [] : [SETTLE]
+  const prepare = [...(head.prepare ?? []), ...operations, ...settle]
   return { head: { ...head, prepare }, entries }
 }
 

@@ -20,12 +20,16 @@ import type { Draft, DraftContent, StepEntry } from './draft.ts'
 import { createStepEntries, draftToLesson, insertSteps, serializeScript } from './draft.ts'
 import { listStoredDrafts, readStoredDraft, storeDraft } from './stored-drafts.ts'
 
+export const INTRODUCTION_INDEX = -1
+/** The lesson step of the draft's entry 0. Lesson steps are 1-based, and step 1 is the introduction. */
+const FIRST_ENTRY_STEP = 2
+
 interface EditorState {
   /** The most recently edited draft. It is retained while its lesson is playing. */
   readonly draft: Draft | null
   /** Snapshots taken before each undoable edit, oldest first. */
   readonly undoStack: readonly DraftContent[]
-  /** The index of the step shown in the diagram, or -1 for the introduction. */
+  /** The index of the step shown in the diagram, or `INTRODUCTION_INDEX`. */
   readonly selectedIndex: number
   /** Reports for the steps that the current replay has completed. */
   readonly reports: readonly StepReport[]
@@ -41,7 +45,7 @@ interface EditorState {
 
 const INITIAL_STATE = {
   undoStack: [],
-  selectedIndex: -1,
+  selectedIndex: INTRODUCTION_INDEX,
   reports: [],
   reportsByKey: new Map(),
   replayError: null,
@@ -71,7 +75,9 @@ async function replay(draft: Draft): Promise<void> {
     const { selectedIndex } = useEditorStore.getState()
     const positionOptions = selectedIndex < 0 ? {} : { position: { step: `step-${selectedIndex + 1}` } }
     await call('open', { scenario: 'file', file: script, ...positionOptions })
-    for (let reportCount = -1; reportCount < draft.entries.length && loadedScript === script; ) {
+    // Starts below zero so that even a draft without steps is polled once.
+    let reportCount = -1
+    while (reportCount < draft.entries.length && loadedScript === script) {
       const reports = await call('stepReports')
       if (reports === null || loadedScript !== script) return
       if (reports.length > reportCount) storeReports(reports)
@@ -86,8 +92,10 @@ function storeReports(reports: readonly StepReport[]): void {
   const { draft, reportsByKey } = useEditorStore.getState()
   const keyedReports = reports.map((report, index) => [draft?.entries[index]?.key ?? 0, report] as const)
   useEditorStore.setState({ reports, reportsByKey: new Map([...reportsByKey, ...keyedReports]) })
-  const hasSucceeded = (index: number): boolean =>
-    reports.slice(index, index + 1).some((report) => !hasFailed(report))
+  const hasSucceeded = (index: number): boolean => {
+    const report = reports[index]
+    return report !== undefined && !hasFailed(report)
+  }
   updateDraft(({ entries }) => ({
     entries: entries.map((entry, index) => (hasSucceeded(index) ? { ...entry, hasWorked: true } : entry)),
   }))
@@ -144,17 +152,17 @@ export function undo(): void {
 }
 
 /** Shows the cluster as it is after a step. If `animate` is true, the step is played from its start. */
-export async function selectStep(index: number, animate = false): Promise<void> {
+export async function selectStep(index: number, { animate = false } = {}): Promise<void> {
   const { selectedIndex, replayError } = useEditorStore.getState()
   const isOffScript = useView.getState().lesson?.isOffScript === true
   if (replayError !== null || isOffScript || (index === selectedIndex && !animate)) return
   useEditorStore.setState({ selectedIndex: index })
-  // Lesson steps are 1-based and step 1 is the introduction, so the entry at `index` is step `index + 2`.
-  await call('goToStep', index + (animate ? 1 : 2)).catch(() => undefined)
+  const step = index + FIRST_ENTRY_STEP
+  await call('goToStep', animate ? step - 1 : step).catch(() => undefined)
   if (animate) await call('next').catch(() => undefined)
 }
 
-async function openDraft(draft: Draft, selectedIndex = -1): Promise<void> {
+async function openDraft(draft: Draft, selectedIndex = INTRODUCTION_INDEX): Promise<void> {
   loadedScript = null
   select(null)
   closeTerminal()
@@ -190,7 +198,8 @@ export async function createLessonFromSession(view: LessonDraft['view']): Promis
   await call('pause')
   const labShareLink = await call('share').catch(() => '')
   const { draft, ...notes }: RecordedLesson = await call('recordLesson')
-  const [latestDraft] = draft.steps.length + notes.leftOut.length === 0 ? listStoredDrafts() : []
+  const hasActions = draft.steps.length > 0 || notes.leftOut.length > 0
+  const latestDraft = hasActions ? undefined : listStoredDrafts()[0]
   void openDraft(
     latestDraft ??
       createDraft(view === 'architecture' ? { ...draft, view } : draft, { ...notes, lab: labShareLink }),
@@ -202,8 +211,8 @@ async function editLesson(lesson: LessonDraft, selectedIndex?: number): Promise<
   const { untitled } = await loadAuthoringTexts()
   const serialize = (draft: Draft): string => JSON.stringify(draftToLesson(draft, untitled), sortKeysReplacer)
   const newDraft = createDraft(lesson)
-  const existingDraft = [useEditorStore.getState().draft ?? newDraft, ...listStoredDrafts()].find(
-    (candidate) => candidate !== newDraft && serialize(candidate) === serialize(newDraft),
+  const existingDraft = [useEditorStore.getState().draft, ...listStoredDrafts()].find(
+    (candidate) => candidate !== null && serialize(candidate) === serialize(newDraft),
   )
   void openDraft(existingDraft ?? newDraft, selectedIndex)
 }
@@ -213,9 +222,9 @@ const sortKeysReplacer = (_key: string, value: unknown): unknown =>
     ? Object.entries(value).toSorted()
     : value
 
-/** Opens the playing lesson in the editor at its current step. Lesson step 2 is the draft's entry 0. */
+/** Opens the playing lesson in the editor at its current step. */
 export const editOpenLesson = async (): Promise<void> =>
-  editLesson(await call('readDraft', null), (useView.getState().lesson?.step ?? 1) - 2)
+  editLesson(await call('readDraft', null), (useView.getState().lesson?.step ?? 1) - FIRST_ENTRY_STEP)
 
 /**
  * Opens a lesson file in the editor without overwriting any draft. Rejects if the file is not a step-based
@@ -298,13 +307,9 @@ export async function playDraft(): Promise<void> {
 // Selecting a view in the header sets the view of the selected step.
 useMode.subscribe(({ view, draft }, previous) => {
   const { selectedIndex } = useEditorStore.getState()
-  if (
-    draft === null ||
-    selectedIndex < 0 ||
-    view === previous.view ||
-    (view !== 'application' && view !== 'architecture')
-  )
-    return
+  const isEditingStep = draft !== null && selectedIndex >= 0
+  if (!isEditingStep || view === previous.view) return
+  if (view !== 'application' && view !== 'architecture') return
   useMode.setState({ view: null })
   updateDraft(({ entries }) => ({
     entries: entries.map((entry, index) =>
@@ -317,5 +322,5 @@ useMode.subscribe(({ view, draft }, previous) => {
 useView.subscribe(({ lesson }, previous) => {
   const isSameStep = lesson === null || lesson.step === previous.lesson?.step
   if (!isSameStep && useMode.getState().draft !== null && lesson.phase === 'moving')
-    useEditorStore.setState({ selectedIndex: lesson.step - 2 })
+    useEditorStore.setState({ selectedIndex: lesson.step - FIRST_ENTRY_STEP })
 })

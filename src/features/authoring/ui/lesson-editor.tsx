@@ -31,6 +31,7 @@ import { DraftList } from './draft-list.tsx'
 import {
   discardActions,
   hasFailed,
+  INTRODUCTION_INDEX,
   keepActionsAsSteps,
   playDraft,
   selectStep,
@@ -45,6 +46,7 @@ import { ReadOnlyOperationRow } from './operation-row.tsx'
 import { StepCard } from './step-card.tsx'
 
 const MAX_STEPS = 64
+const MAX_QUOTED_ACTION_LENGTH = 120
 
 const notifyOnError = (action: Promise<unknown>): void =>
   void action.catch((error: unknown) => notify(getErrorMessage(error)))
@@ -102,7 +104,7 @@ function IntroFields({ draft: { head } }: DraftProps) {
         aria-label={texts.title}
         placeholder={texts.titlePlaceholder}
         value={getDraftText(head.title, language)}
-        onFocus={() => void selectStep(-1)}
+        onFocus={() => void selectStep(INTRODUCTION_INDEX)}
         onChange={({ target }) => setField('title', target.value)}
       />
       <TextArea
@@ -111,7 +113,7 @@ function IntroFields({ draft: { head } }: DraftProps) {
         aria-label={texts.about}
         placeholder={texts.aboutPlaceholder}
         value={getDraftText(head.about, language)}
-        onFocus={() => void selectStep(-1)}
+        onFocus={() => void selectStep(INTRODUCTION_INDEX)}
         onChange={({ target }) => setField('about', target.value)}
       />
     </div>
@@ -123,7 +125,9 @@ function RecordingNotes({ draft: { leftOut, different } }: DraftProps) {
   const texts = useLazyTexts().authoring
   const translate = useTranslate()
   const notes = new Set([
-    ...leftOut.map(({ what, why }) => texts.omitted(what.replaceAll('`', '').slice(0, 120), translate(why))),
+    ...leftOut.map(({ what, why }) =>
+      texts.omitted(what.replaceAll('`', '').slice(0, MAX_QUOTED_ACTION_LENGTH), translate(why)),
+    ),
     ...(different.length === 0 ? [] : [texts.replayDiffers(translate(formatList(different)))]),
   ])
   return notes.size === 0 ? null : (
@@ -230,7 +234,8 @@ function Status({ draft: { entries } }: DraftProps) {
     const report = reports[index]
     const isBroken =
       report !== undefined && (report.error !== null || (hasWorked === true && hasFailed(report)))
-    return isBroken || (ask !== undefined && normalizeQuestion(ask) === null) ? [String(index + 1)] : []
+    const hasIncompleteQuestion = ask !== undefined && normalizeQuestion(ask) === null
+    return isBroken || hasIncompleteQuestion ? [String(index + 1)] : []
   })
   const describeProblem = () => {
     if (replayError !== null) return texts.cannotRun(replayError)

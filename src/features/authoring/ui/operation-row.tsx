@@ -13,6 +13,8 @@ import { parseMicros } from '../../../ui/page/frame/page-url.ts'
 import { SIGINT_EXIT_CODE } from '../../../ui/store/terminal.ts'
 import { commandLineOf } from './draft.ts'
 
+const MAX_COMMAND_ROWS = 8
+
 export interface OperationContext {
   readonly catalog: readonly FaultEntry[]
   /** The operations of all steps, used to look up the fault that a `heal` refers to. */
@@ -61,7 +63,7 @@ function CommandRow({ operation, line, outcome, hasWorked, onChange }: RowProps 
     <>
       <TextArea
         className="editor-command mono"
-        rows={Math.min(8, field.value.split('\n').length)}
+        rows={Math.min(MAX_COMMAND_ROWS, field.value.split('\n').length)}
         {...VERBATIM_INPUT}
         aria-label={texts.command}
         placeholder={texts.commandPlaceholder}
@@ -125,8 +127,10 @@ function WaitRow({ wait, onChange }: { readonly wait: string; onChange(wait: str
       (text, [pattern, unit]) => text.replace(pattern, unit),
       input.replaceAll(/\s/g, ''),
     )
-    setInvalid(parseMicros(duration) === null)
-    if (parseMicros(duration) !== null) onChange(/\d$/.test(duration) ? `${duration}s` : duration)
+    const isValid = parseMicros(duration) !== null
+    const lacksUnit = /\d$/.test(duration)
+    setInvalid(!isValid)
+    if (isValid) onChange(lacksUnit ? `${duration}s` : duration)
   })
   return (
     <Field className="editor-operation-label">
@@ -163,13 +167,10 @@ export function ReadOnlyOperationRow({
   const describeOperation = (): string | undefined => {
     if ('fault' in operation)
       return describeFault(operation, 'does') ?? `${operation.fault.fault} ${operation.fault.target}`
-    if ('heal' in operation)
-      return (
-        describeFault(
-          operations.find((candidate) => 'as' in candidate && candidate.as === operation.heal),
-          'heals',
-        ) ?? texts.heal(operation.heal)
-      )
+    if ('heal' in operation) {
+      const healedFault = operations.find((candidate) => 'as' in candidate && candidate.as === operation.heal)
+      return describeFault(healedFault, 'heals') ?? texts.heal(operation.heal)
+    }
     if ('requests' in operation) return texts.sendRequests(operation.requests.service)
     if ('stop' in operation) return texts.stopRequests(operation.stop)
     if ('wait' in operation) return `${texts.wait} ${operation.wait}`

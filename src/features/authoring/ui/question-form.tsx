@@ -23,7 +23,7 @@ export function QuestionForm({ quiz, onChange, onRemove }: FormProps) {
   const language = useLanguage()
   const radioGroupName = useId()
   const { question, options, right } = quiz
-  const letters = options.map((_, index) => String.fromCharCode(65 + index))
+  const letters = options.map((_, index) => String.fromCharCode('A'.charCodeAt(0) + index))
   return (
     <fieldset className="editor-question" aria-label={texts.question}>
       <Input

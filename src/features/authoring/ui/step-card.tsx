@@ -17,7 +17,13 @@ import {
   moveStep,
   withText,
 } from './draft.ts'
-import { selectStep, updateDraft, updateEntriesWithUndo, updateWithUndo } from './editing.ts'
+import {
+  INTRODUCTION_INDEX,
+  selectStep,
+  updateDraft,
+  updateEntriesWithUndo,
+  updateWithUndo,
+} from './editing.ts'
 import type { OperationContext } from './operation-row.tsx'
 import { OperationRow } from './operation-row.tsx'
 import { NEW_QUESTION, QuestionForm } from './question-form.tsx'
@@ -165,7 +171,7 @@ function StepTools({ step, index, isLast, onChange }: ToolsProps) {
           ))}
         </optgroup>
       </Select>
-      <Button variant="quiet" size="small" onClick={() => void selectStep(index, true)}>
+      <Button variant="quiet" size="small" onClick={() => void selectStep(index, { animate: true })}>
         {texts.watch}
       </Button>
       <Button
@@ -182,7 +188,7 @@ function StepTools({ step, index, isLast, onChange }: ToolsProps) {
           size="small"
           title={texts.setUp.hint}
           disabled={step.ask !== undefined || (step.do ?? []).length === 0}
-          onClick={() => updateWithUndo(-1, moveFirstStepToSetup)}
+          onClick={() => updateWithUndo(INTRODUCTION_INDEX, moveFirstStepToSetup)}
         >
           {texts.setUp.add}
         </Button>

@@ -10,10 +10,11 @@ export function readStoredDraft(id: string): Draft | null {
   try {
     const draft: Draft = JSON.parse(localStorage.getItem(STORAGE_KEY_PREFIX + id) ?? '')
     const isWellFormed =
-      [draft.entries, draft.leftOut, draft.different].every(Array.isArray) && draft.id === id
-    return isWellFormed && typeof draft.head.name === 'string' && draft.entries.every(({ step }) => step)
-      ? draft
-      : null
+      [draft.entries, draft.leftOut, draft.different].every(Array.isArray) &&
+      draft.id === id &&
+      typeof draft.head.name === 'string' &&
+      draft.entries.every(({ step }) => step)
+    return isWellFormed ? draft : null
   } catch {
     return null
   }
@@ -23,11 +24,8 @@ export function readStoredDraft(id: string): Draft | null {
 export function listStoredDrafts(): readonly Draft[] {
   try {
     return Object.keys(localStorage)
-      .flatMap((key) =>
-        key.startsWith(STORAGE_KEY_PREFIX)
-          ? (readStoredDraft(key.slice(STORAGE_KEY_PREFIX.length)) ?? [])
-          : [],
-      )
+      .filter((key) => key.startsWith(STORAGE_KEY_PREFIX))
+      .flatMap((key) => readStoredDraft(key.slice(STORAGE_KEY_PREFIX.length)) ?? [])
       .toSorted((a, b) => b.changedAt - a.changedAt)
   } catch {
     return []
