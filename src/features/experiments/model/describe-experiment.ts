@@ -29,8 +29,9 @@ function chooseMomentView({ lanes, requests }: Experiment): ExperimentView['mome
 
 /** Returns true if a displayed measure counts Pods by state but omits the terminating state, `leaving`. */
 function excludesTerminatingPods(measure: Measure): boolean {
-  const states = 'peak' in measure ? measure.peak : 'sum' in measure ? measure.sum : undefined
-  return measure.unit !== undefined && states?.includes('leaving') === false
+  if (measure.unit === undefined) return false
+  if ('peak' in measure) return !measure.peak.includes('leaving')
+  return 'sum' in measure && !measure.sum.includes('leaving')
 }
 
 export function describeExperiment(experiment: Experiment): ExperimentView {
@@ -45,6 +46,7 @@ export function describeExperiment(experiment: Experiment): ExperimentView {
       ...(parameter.help === undefined ? {} : { help: parameter.help }),
     })),
     yaml: parseYamlLines(experiment),
+    // A measure without a unit isn't displayed.
     measures: Object.entries(measures).flatMap(([name, { unit, singular, atMost, atLeast }]) =>
       unit === undefined
         ? []

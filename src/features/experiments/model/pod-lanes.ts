@@ -103,6 +103,7 @@ export class PodLanes {
   private readonly rejectionLanes = new Map<string, Lane>()
   private isMissingPods = false
   private readonly everReadyUids = new Set<string>()
+  /** The first Pod's owner, whose Pods count as the old version. Undefined until a Pod has been seen. */
   private firstOwner: string | null | undefined
   private diagram: DiagramTables | undefined
 
@@ -173,8 +174,9 @@ export class PodLanes {
     const appearances = new Map<string, SpanAppearance>()
     for (const owner of workloads.values()) {
       const { key, kind, namespace, name, progress, createError } = owner
-      if (createError === undefined || !POD_OWNERS.some((resource) => key.startsWith(`${resource}/`)))
-        continue
+      if (createError === undefined) continue
+      if (!POD_OWNERS.some((resource) => key.startsWith(`${resource}/`))) continue
+      // The names of the owner's Pods start with its own name and a hyphen.
       if (!`${namespace}/${name}-`.startsWith(this.prefix)) continue
       const ownedPods = this.listPods().filter(
         (pod) => pod.owner === `${kind}/${name}` && pod.existsInApi && !pod.deleting,

@@ -114,8 +114,10 @@ function createApiRow(
       if (at === undefined) return
       pendingStartTimes.delete(seq)
       const { status } = (event.message as ApiMessage & { type: 'response' }).response
-      const isSlow = status < 400 && now - at > timeoutSeconds
-      completedRequests.push({ at, isLost: status >= 400 || isSlow, isSlow, seconds: now - at })
+      const isError = status >= 400
+      const seconds = now - at
+      const isSlow = !isError && seconds > timeoutSeconds
+      completedRequests.push({ at, isLost: isError || isSlow, isSlow, seconds })
     },
     getCompleted: (now) => [
       ...completedRequests,

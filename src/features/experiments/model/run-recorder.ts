@@ -44,11 +44,11 @@ type LaneGroup =
 const LANE_KEY_PREFIXES = ['pods', 'events', ...POD_OWNERS].map((resource) => toRegistryKey(`${resource}/`))
 const LANE_EVENT_TYPES: ReadonlySet<string> = new Set(['runtime', 'host', 'process', 'raft-state', 'fault'])
 
-const changesLanes = (event: TraceEvent): boolean =>
-  !isMessage(event) &&
-  (event.type === 'storage'
-    ? LANE_KEY_PREFIXES.some((key) => event.key.startsWith(key))
-    : LANE_EVENT_TYPES.has(event.type))
+function changesLanes(event: TraceEvent): boolean {
+  if (isMessage(event)) return false
+  if (event.type === 'storage') return LANE_KEY_PREFIXES.some((prefix) => event.key.startsWith(prefix))
+  return LANE_EVENT_TYPES.has(event.type)
+}
 
 export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
   private readonly session: Session
@@ -132,17 +132,11 @@ export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
     if (isFinished) this.recordMarkersUntil(head)
     const now = this.toElapsedSeconds(head)
     const milestones = new Map(this.milestones.reached.map(({ id, at }) => [id, this.toElapsedSeconds(at)]))
-    const lanes = this.laneGroups.flatMap((laneGroup, index) =>
-      'spec' in laneGroup
-        ? [
-            {
-              ...buildCustomLane(laneGroup.spec, milestones, now),
-              id: `lane-${index}`,
-              dots: [...laneGroup.dots],
-            },
-          ]
-        : laneGroup.toViews(now),
-    )
+    const lanes = this.laneGroups.flatMap((laneGroup, index): readonly LaneView[] => {
+      if (!('spec' in laneGroup)) return laneGroup.toViews(now)
+      const lane = buildCustomLane(laneGroup.spec, milestones, now)
+      return [{ ...lane, id: `lane-${index}`, dots: [...laneGroup.dots] }]
+    })
     const requests = this.requestRow.getCompleted(now)
     const parameters = settingToValues(experiment.parameters, setting)
     const runData: RunData = {
@@ -269,7 +263,9 @@ function countRequestsPerSecond(requests: readonly CompletedRequest[], seconds: 
 function shortenApiError(error: string): string {
   const parts = error.split(': ')
   const field = parts[parts.indexOf('Invalid value') - 1]?.split('.').at(-1)
-  return [field ?? [], parts.at(-1) ?? []].flat().join(' ').replaceAll('`', '')
+  const reason = parts.at(-1) ?? ''
+  const message = field === undefined ? reason : `${field} ${reason}`
+  return message.replaceAll('`', '')
 }
 
 /** Returns undefined if the run succeeded. A run usually fails because kube-apiserver rejects its setting. */

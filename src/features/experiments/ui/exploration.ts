@@ -78,10 +78,9 @@ export function getNextMove(
   if (state.isOverview) return { kind: 'leave' }
   const isOnTour = getCurrentTourStop(tour, state) !== undefined
   const meetsGoal = result?.meetsGoal === true
-  const tourIndex = tour.findIndex(
-    ({ setting, say }, index) =>
-      index > state.tourIndex && (!isSameSetting(setting, state.setting) || (isPresenting && say !== null)),
-  )
+  const changesPage = ({ setting, say }: Tour[number]): boolean =>
+    !isSameSetting(setting, state.setting) || (isPresenting && say !== null)
+  const tourIndex = tour.findIndex((stop, index) => index > state.tourIndex && changesPage(stop))
   const nextStop = tour[tourIndex]
   if (nextStop !== undefined && (isOnTour || !meetsGoal))
     return {

@@ -44,7 +44,12 @@ export function Footer({
   const url = useExperimentUrl()(parameters)
   const isEmbedded = useMode(({ embed }) => embed) && isStandalone
   const leaveLabel = isStandalone ? texts.openLesson : texts.backToLesson
-  const moveLabel = kind === 'tour' ? texts.nextRun : kind === 'leave' ? leaveLabel : texts.allRuns
+  const moveLabel = {
+    tour: texts.nextRun,
+    leave: leaveLabel,
+    overview: texts.allRuns,
+    wait: texts.allRuns,
+  }[kind]
   const isWaiting = primaryAction === 'move' && kind === 'wait'
   if (isEmbedded)
     return (

@@ -94,7 +94,8 @@ export function openFromLesson(): Promise<void> {
   useMode.setState({ experiment: true })
   return loadExperiment(async () => {
     const file = await call('ownFile')
-    useExperiment.setState({ origin: file === null ? { scenario } : path === null ? null : { file: path } })
+    const fileOrigin = path === null ? null : { file: path }
+    useExperiment.setState({ origin: file === null ? { scenario } : fileOrigin })
     return file === null ? { scenario } : { file }
   })
 }

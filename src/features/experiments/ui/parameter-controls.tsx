@@ -36,6 +36,9 @@ function isEssentialLine({ yaml, parameters }: ExperimentView, line: YamlLine, i
   )
 }
 
+/** Two non-breaking spaces, as wide as the `# ` of a line that is commented out. */
+const COMMENT_PREFIX_PADDING = '\u00a0\u00a0'
+
 const Indent = ({ depth }: { readonly depth: number }) => (
   <span className="parameter-indent">{'  '.repeat(depth)}</span>
 )
@@ -90,6 +93,7 @@ function ParameterControl({
   const selectValue = (newIndex: number): void => onChange(setting.with(index, newIndex))
   const isOff = !isActive || values[valueIndex] === 'off'
   const hasSwitch = isSwitch(parameter)
+  const canBeOff = hasSwitch || values.includes('off') || line.onlyWith !== undefined
   return (
     <Field
       className="parameter-line"
@@ -111,7 +115,7 @@ function ParameterControl({
               ))}
             </span>
           )}
-          {isOff || !(hasSwitch || values.includes('off') || line.onlyWith) ? null : '\u00a0\u00a0'}
+          {canBeOff && !isOff ? COMMENT_PREFIX_PADDING : null}
         </span>
       </span>
       {hasSwitch ? (

@@ -71,10 +71,6 @@ function useRecordProgress(
   return useProgress((progress) => stop !== undefined && isSolved(progress, stop))
 }
 
-/**
- * `path` continues on the learning path, `move` advances the tour, `again` resets the parameters, and `parameters`
- * focuses the parameter controls.
- */
 function choosePrimaryAction(
   { isUserSelected, isOverview }: Exploration,
   meetsGoal: boolean,

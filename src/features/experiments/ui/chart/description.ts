@@ -28,7 +28,9 @@ export function describeRun(
       )
       const failureTimes = dots.filter(({ isFailure }) => isFailure).map(({ at }) => at)
       if (failureTimes.length === 0) return line
-      return `${line} ${texts.failures(failureTimes.length, formatAxisTime(Math.min(...failureTimes)), formatAxisTime(Math.max(...failureTimes)))}`
+      const firstFailure = formatAxisTime(Math.min(...failureTimes))
+      const lastFailure = formatAxisTime(Math.max(...failureTimes))
+      return `${line} ${texts.failures(failureTimes.length, firstFailure, lastFailure)}`
     }),
   )
   return [
@@ -50,7 +52,6 @@ export function describeRun(
 /** Returns the second just after the first lost request or, if none was lost, just after the first marker. */
 export function findInitialCursorSecond({ requests, markers, simulatedUntil }: ExperimentRunView): number {
   const firstLossSecond = requests?.lost.findIndex((count) => count > 0) ?? -1
-  return Math.floor(
-    Math.min((firstLossSecond >= 0 ? firstLossSecond : (markers[0]?.at ?? 0)) + 1, simulatedUntil),
-  )
+  const eventSecond = firstLossSecond >= 0 ? firstLossSecond : (markers[0]?.at ?? 0)
+  return Math.floor(Math.min(eventSecond + 1, simulatedUntil))
 }

@@ -71,6 +71,8 @@ export const Drawing = memo(({ layout }: { readonly layout: ChartLayout }) => {
 
 /** A thumbnail is stretched to fill its container, so it uses fixed dimensions instead of being measured. */
 const THUMBNAIL = { width: 400, height: 80, lossRowHeight: 18, maxRowHeight: 14 }
+const HISTOGRAM = { gapBelow: 3, minColumnHeight: 3, columnWidthRatio: 0.88 }
+const THIN_BAR_HEIGHT = 1.2
 
 interface ThumbnailProps {
   readonly experiment: ExperimentView
@@ -82,7 +84,7 @@ interface ThumbnailProps {
 /** Shows a run's lanes below a histogram of lost requests. */
 export const Thumbnail = memo(({ experiment: { seconds, lanes }, run, peak }: ThumbnailProps) => {
   const axis = { left: 0, right: THUMBNAIL.width, seconds }
-  const top = peak === 0 ? 0 : THUMBNAIL.lossRowHeight + 3
+  const top = peak === 0 ? 0 : THUMBNAIL.lossRowHeight + HISTOGRAM.gapBelow
   const laneArea = {
     top,
     height: THUMBNAIL.height - top,
@@ -91,11 +93,10 @@ export const Thumbnail = memo(({ experiment: { seconds, lanes }, run, peak }: Th
   }
   const columns = bucketRequests(run, seconds)
   const buildColumnPath = (from: number, to: number, lost: number): string => {
-    const height = Math.max(3, (THUMBNAIL.lossRowHeight * lost) / peak)
-    const width = (secondsToX(axis, to) - secondsToX(axis, from)) * 0.88
-    return lost === 0
-      ? ''
-      : `M${secondsToX(axis, from)} ${THUMBNAIL.lossRowHeight}v${-height}h${width}v${height}z`
+    if (lost === 0) return ''
+    const height = Math.max(HISTOGRAM.minColumnHeight, (THUMBNAIL.lossRowHeight * lost) / peak)
+    const width = (secondsToX(axis, to) - secondsToX(axis, from)) * HISTOGRAM.columnWidthRatio
+    return `M${secondsToX(axis, from)} ${THUMBNAIL.lossRowHeight}v${-height}h${width}v${height}z`
   }
   const bars = layOutLanes(run.lanes, axis, laneArea).flatMap((row) => row.bars)
   return (
@@ -129,6 +130,6 @@ function renderThumbnailBar(
   box: Omit<Bar, 'span' | 'isLight'>,
 ) {
   const isLine = state === 'recorded' || state === 'starting' || state === 'unready' || state === 'refused'
-  const line = { y: box.y + box.height / 2 - 0.6, height: 1.2 }
+  const line = { y: box.y + box.height / 2 - THIN_BAR_HEIGHT / 2, height: THIN_BAR_HEIGHT }
   return <rect {...box} {...(isLine ? line : {})} data-state={state} data-light={isLight} />
 }

@@ -30,9 +30,11 @@ export interface Label {
   readonly variant: 'name' | 'note' | 'mark' | 'bad' | 'slow' | 'light' | SpanState
 }
 
-/** Adds 4% to the `estimateTextWidth` estimate, because bold text is wider. */
+/** Bold text is wider than `estimateTextWidth` assumes. */
+const BOLD_WIDTH_RATIO = 1.04
+
 export const estimateLabelWidth = (text: string, fontSize: number): number =>
-  estimateTextWidth(text, fontSize) * 1.04
+  estimateTextWidth(text, fontSize) * BOLD_WIDTH_RATIO
 
 /** Truncates text with an ellipsis. Returns an empty string if fewer than two characters would remain. */
 function truncateToWidth(text: string, width: number, fontSize: number): string {
@@ -54,7 +56,7 @@ export function layOutNameLabels(
   fontSize: number,
 ): Label[] {
   const width = axis.left - 4
-  const lines = wrapText(name, width / 1.04, fontSize)
+  const lines = wrapText(name, width / BOLD_WIDTH_RATIO, fontSize)
   const maxLines = Math.max(1, Math.floor(height / (fontSize * LINE_HEIGHT_EMS)))
   const visibleLines =
     lines.length <= maxLines ? lines : [...lines.slice(0, maxLines - 1), lines.slice(maxLines - 1).join(' ')]
@@ -149,10 +151,9 @@ export function layOutMarkerLabels(
   return sorted.flatMap(({ at, label }, index): Label[] => {
     const x = secondsToX(axis, at)
     const next = sorted[index + 1]
-    const [spaceBefore, spaceAfter] = [
-      x - gap - occupiedUntilX,
-      (next === undefined ? axis.right : secondsToX(axis, next.at) - gap) - x - gap,
-    ]
+    const rightLimit = next === undefined ? axis.right : secondsToX(axis, next.at) - gap
+    const spaceBefore = x - gap - occupiedUntilX
+    const spaceAfter = rightLimit - x - gap
     const fullText = options.translate(label)
     const isAfter = estimateLabelWidth(fullText, fontSize) <= spaceAfter || spaceAfter >= spaceBefore
     const text = truncateToWidth(fullText, isAfter ? spaceAfter : spaceBefore, fontSize)

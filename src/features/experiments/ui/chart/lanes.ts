@@ -42,6 +42,8 @@ const GROUP_GAP_RATIO = 0.22
 const BAR_HEIGHT_RATIO = 0.76
 /** The height of a terminating Pod's bar, as a fraction of the normal bar height. */
 const TERMINATING_HEIGHT_RATIO = 0.4
+/** Keeps spans of a few milliseconds visible. */
+const MIN_BAR_WIDTH = 1.5
 
 /** Groups lanes by their `group` label, in order of first appearance. */
 export const groupLanes = (lanes: readonly LaneView[]): readonly (readonly LaneView[])[] =>
@@ -64,13 +66,12 @@ export function layOutLanes(lanes: readonly LaneView[], axis: TimeAxis, area: La
       const bars = lane.spans.map((span): Bar => {
         const x = secondsToX(axis, span.from)
         const height = span.state === 'leaving' ? barHeight * TERMINATING_HEIGHT_RATIO : barHeight
-        // The minimum width keeps spans of a few milliseconds visible.
         return {
           span,
           isLight: isNew || span.hasSlowLink === true,
           x,
           y: centerY - height / 2,
-          width: Math.max(secondsToX(axis, span.to) - x, 1.5),
+          width: Math.max(secondsToX(axis, span.to) - x, MIN_BAR_WIDTH),
           height,
         }
       })

@@ -56,10 +56,13 @@ export interface ChartArea {
   readonly peak: number
 }
 
-const HEIGHTS_IN_EMS = { markers: 1.8, gap: 0.6, bracket: 1.5, axis: 1.7, row: 4.6, dot: 0.92 }
+const HEIGHTS_IN_EMS = { markers: 1.8, gap: 0.6, bracket: 1.5, axis: 1.7, row: 4.6, dot: 0.92, note: 1.25 }
 /** The maximum fraction of the chart's height used by the request row. */
 const MAX_REQUESTS_SHARE = 0.19
 const MIN_DOT_ROWS = 3
+/** The minimum distance between the centers of a lane's dots, in radii. */
+const MIN_DOT_SPACING = 2.3
+const BRACKET_LABEL_GAP = 7
 /**
  * Radii as fractions of a dot's cell. A slow request is drawn as a ring, which needs extra space for its
  * stroke.
@@ -76,12 +79,12 @@ function layOutRequests(
   const { fontSize } = options
   const requestsInDot = requestsPerDot(area.peak)
   const rowCount = Math.max(Math.round(area.peak / requestsInDot), MIN_DOT_ROWS)
-  const pitch = secondsToX(axis, columnSeconds(axis.seconds)) - axis.left
+  const columnWidth = secondsToX(axis, columnSeconds(axis.seconds)) - axis.left
   const rowHeight = Math.min(fontSize * HEIGHTS_IN_EMS.dot, (area.height * MAX_REQUESTS_SHARE) / rowCount)
   const height = area.peak === 0 ? 0 : rowCount * rowHeight
-  const size = Math.min(pitch, rowHeight)
+  const size = Math.min(columnWidth, rowHeight)
   const dots = bucketRequests(run, axis.seconds).flatMap((column) => {
-    const x = Math.min(secondsToX(axis, column.from) + pitch / 2, axis.right - size / 2)
+    const x = Math.min(secondsToX(axis, column.from) + columnWidth / 2, axis.right - size / 2)
     return computeColumnDots(column, requestsInDot).map(
       (outcome, row): Dot => ({
         x,
@@ -104,10 +107,10 @@ function layOutRequests(
     labels.push({
       text: options.perDot(requestsInDot),
       x: 0,
-      y: lastLabel.y + fontSize * 1.25,
+      y: lastLabel.y + fontSize * HEIGHTS_IN_EMS.note,
       variant: 'note',
     })
-  const y = (labels.at(-1)?.y ?? top) + fontSize * 1.25
+  const y = (labels.at(-1)?.y ?? top) + fontSize * HEIGHTS_IN_EMS.note
   if (dots.some(({ outcome }) => outcome === 'slow') && y < top + height)
     labels.push({ text: options.tooSlow, x: 0, y, variant: 'slow' })
   return { dots, labels, height }
@@ -124,7 +127,7 @@ function layOutLaneDots({ lane, centerY, barHeight }: Row, axis: TimeAxis, fontS
       .map(({ at }) => secondsToX(axis, at))
     const dots: Dot[] = []
     for (const x of positions.toSorted((a, b) => a - b))
-      if (x - (dots.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > radius * 2.3)
+      if (x - (dots.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > radius * MIN_DOT_SPACING)
         dots.push({
           x,
           y: centerY,
@@ -159,7 +162,8 @@ function layOutBrackets(
     brackets.push({ from, limit, to, y })
     const text = value === null ? '' : `${value} ${options.translate(unit)}`
     const width = estimateLabelWidth(text, options.fontSize)
-    const x = [to + 7, from - 7 - width].find((left) => isFree(left, left + width))
+    const candidateXs = [to + BRACKET_LABEL_GAP, from - BRACKET_LABEL_GAP - width]
+    const x = candidateXs.find((left) => isFree(left, left + width))
     if (text !== '' && x !== undefined) labels.push({ text, x, y, variant: limit < to ? 'bad' : 'name' })
     occupiedRanges.push([Math.min(from, x ?? from), Math.max(to, (x ?? 0) + width)])
   }
@@ -187,11 +191,8 @@ export function layOutChart(
     maxRowHeight: fontSize * HEIGHTS_IN_EMS.row,
   })
   // Place the axis directly below the bars, even if there is more space.
-  const bottom = Math.min(
-    maxBottom,
-    Math.max(top, ...rows.map(({ centerY, barHeight }) => centerY + barHeight / 2)) +
-      fontSize * HEIGHTS_IN_EMS.gap,
-  )
+  const barsBottom = Math.max(top, ...rows.map(({ centerY, barHeight }) => centerY + barHeight / 2))
+  const bottom = Math.min(maxBottom, barsBottom + fontSize * HEIGHTS_IN_EMS.gap)
   const axisY = Math.round(bottom + fontSize * HEIGHTS_IN_EMS.bracket)
   const durations = layOutBrackets(experiment, run, axis, (bottom + axisY) / 2, options)
   const { leaving } = options.states

@@ -41,6 +41,7 @@ export function MeasureSummary({ measures, run, isOverview }: Props & { readonly
         {measures.map((measure, index) => {
           const { number, grade } = getReading(run, index)
           const goalText = formatGoal(measure, texts)
+          const isExactGoal = goalText === String(measure.atMost)
           return (
             <div key={measure.name} className="run-measure" data-grade={grade}>
               <p>
@@ -52,11 +53,7 @@ export function MeasureSummary({ measures, run, isOverview }: Props & { readonly
                     <path d={GRADE_ICON_PATHS[grade]} />
                   </svg>
                   <span>
-                    <span
-                      className={
-                        index === 0 || goalText === String(measure.atMost) ? undefined : 'run-goal-prefix'
-                      }
-                    >
+                    <span className={index === 0 || isExactGoal ? undefined : 'run-goal-prefix'}>
                       {texts.goal}
                     </span>
                     {goalText}
