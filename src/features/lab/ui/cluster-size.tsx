@@ -18,7 +18,7 @@ import { useUserApplication } from '../../../ui/store/user-files.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { ChangeMachinesForm } from './user-files/machine-choice.tsx'
 
-const nodeCounts = [1, 2, 3, 4, 5, 8, 12, 100, 1_000, 5_000]
+const NODE_COUNTS = [1, 2, 3, 4, 5, 8, 12, 100, 1_000, 5_000]
 
 export function ClusterSize() {
   const { scale: texts, userFiles } = useLazyTexts()
@@ -88,7 +88,8 @@ function NewClusterForm({ onDone }: { readonly onDone: () => void }) {
   const [controlPlanes, setControlPlanes] = useState<ControlPlaneCount>(
     CONTROL_PLANE_COUNTS.find((count) => count === topology?.controlPlanes) ?? 1,
   )
-  const counts = [...new Set([...nodeCounts, nodes])].sort((a, b) => a - b)
+  const counts = [...new Set([...NODE_COUNTS, nodes])].sort((a, b) => a - b)
+  const toleratedFailures = (etcd - 1) / 2
   return (
     <form
       onSubmit={(event) => {
@@ -127,7 +128,7 @@ function NewClusterForm({ onDone }: { readonly onDone: () => void }) {
         value={etcd}
         onChange={setEtcd}
       />
-      <p>{texts.faultTolerance(etcd, (etcd - 1) / 2)}</p>
+      <p>{texts.faultTolerance(etcd, toleratedFailures)}</p>
       <Button variant="primary" type="submit">
         {texts.open}
       </Button>

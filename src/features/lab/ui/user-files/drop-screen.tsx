@@ -28,6 +28,7 @@ interface DropScreenProps {
 }
 
 const PASTED_FILE_NAME = 'pasted.yaml'
+const [, TICKETS_EXAMPLE] = EXAMPLES
 
 /** If `text` is omitted, the editor keeps the previously pasted text. */
 const openPasteEditor = (text?: string): void =>
@@ -104,7 +105,7 @@ export function DropScreen({ onFilesSelected, onOpen }: DropScreenProps) {
           ))}
         </section>
         <footer>
-          <Button variant="primary" size="large" onClick={() => openExample(EXAMPLES[1])}>
+          <Button variant="primary" size="large" onClick={() => openExample(TICKETS_EXAMPLE)}>
             {texts.openTickets}
           </Button>
           <Button variant="quiet" onClick={() => useMode.setState({ dropScreen: false })}>
@@ -149,6 +150,7 @@ const SKETCH_ROWS = [
   { name: 'database', pods: [2] },
 ] as const
 
+const MAX_UNCROWDED_NODES = 6
 const NODE_PREFIX = 'node-'
 const zoneName = (index: number): string => `zone-${String.fromCharCode('a'.charCodeAt(0) + index)}`
 
@@ -157,7 +159,7 @@ function ClusterSketch({ machines: { nodes, zones } }: { readonly machines: Appl
   const texts = useLazyTexts().userFiles
   const nodeIndexes = Array.from({ length: nodes }, (_, index) => index)
   return (
-    <div className="drop-sketch" aria-hidden="true" data-crowded={nodes > 6}>
+    <div className="drop-sketch" aria-hidden="true" data-crowded={nodes > MAX_UNCROWDED_NODES}>
       <div className="sketch-rows">
         {SKETCH_ROWS.map(({ name }) => (
           <div key={name}>

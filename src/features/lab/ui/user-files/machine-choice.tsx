@@ -66,7 +66,8 @@ interface MachineChoiceProps {
 export function MachineChoice({ machines, onChange }: MachineChoiceProps) {
   const texts = useLazyTexts().userFiles
   const { nodes, zones, nodeCpu, nodeMemory } = machines
-  const cpus = Number.parseFloat(String(nodeCpu)) / (String(nodeCpu).endsWith('m') ? 1_000 : 1)
+  const isInMillicores = String(nodeCpu).endsWith('m')
+  const cpus = Number.parseFloat(String(nodeCpu)) / (isInMillicores ? 1_000 : 1)
   return (
     <div className="machine-choice">
       <Stepper

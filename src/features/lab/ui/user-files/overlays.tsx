@@ -66,18 +66,18 @@ function PendingFilesEditor({
   const [selectedFile, setSelectedFile] = useState('')
   const editor = useRef<HTMLTextAreaElement>(null)
   const editableFiles = listEditableFiles(files)
-  const name = [selectedFile, ...errors.map(({ file }) => file), ...editableFiles].find((candidate) =>
-    editableFiles.includes(candidate),
-  )
+  const namesByPriority = [selectedFile, ...errors.map(({ file }) => file), ...editableFiles]
+  const name = namesByPriority.find((candidate) => editableFiles.includes(candidate))
   const text = name === undefined ? '' : String(files[name])
   const goToError = ({ file, line }: ManifestError): void => {
     flushSync(() => setSelectedFile(file))
     revealLine(editor.current, line ?? 1)
   }
   const submit = (): void => void onOpen(files)
+  const reportHint = errors.length > 0 ? texts.fixFirst : texts.nothingToApply
   return (
     <div className="pending-files">
-      <p>{report === null ? texts.pasteHint : errors.length > 0 ? texts.fixFirst : texts.nothingToApply}</p>
+      <p>{report === null ? texts.pasteHint : reportHint}</p>
       <FileErrorList errors={errors} onSelect={goToError} />
       {report === null ? null : <AssumptionList assumptions={report.assumptions} />}
       {name === undefined ? null : (
