@@ -1,4 +1,4 @@
-// The start page's actions: three large buttons at rest, and a list beside a walkthrough.
+// The start page's actions: three large buttons before a walkthrough starts, and a list during one.
 
 import './start-actions.css'
 import { useId } from 'react'

@@ -27,13 +27,13 @@ export function showStoredCluster(): void {
 export function resetCluster(): void {
   select(null)
   request('open', START_CLUSTER)
-  // The figure would ask only after the first frame, by when a quick click has already been performed.
+  // The view sends `follow` only after the first frame, which is too late if the user clicks right away.
   request('follow', { pod: null, restMillis: STEP_PAUSE_MILLIS })
   request('play', {})
 }
 
 /**
- * Returns the running machine whose failure shows the most: the etcd leader, or the middle one of the nodes
+ * Returns the running machine whose failure is most visible: the etcd leader, or the middle one of the nodes
  * that have Pods.
  */
 export function findMachineToPowerOff({ diagram, etcd }: View, role: 'node' | 'etcd'): string | undefined {

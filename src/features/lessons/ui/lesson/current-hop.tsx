@@ -32,10 +32,12 @@ export function CurrentHop({ lesson, number }: { readonly lesson: LessonView; re
 function formatRoute({ kind, routes: [route, ...otherRoutes] }: AnimationHop, clientsLabel: string): string {
   if (route === undefined) return ''
   const suffix = otherRoutes.length === 0 ? '' : ` +${otherRoutes.length}`
-  const [from, to] = [route.from, route.to].map((id) =>
-    id === 'clients'
-      ? clientsLabel
-      : id.replace(/^pods\/[^/]+\//, '').replace(kind === 'traffic' ? /\/cni$/ : '', ''),
-  )
+  const formatParticipant = (id: string): string => {
+    if (id === 'clients') return clientsLabel
+    const name = id.replace(/^pods\/[^/]+\//, '')
+    return kind === 'traffic' ? name.replace(/\/cni$/, '') : name
+  }
+  const from = formatParticipant(route.from)
+  const to = formatParticipant(route.to)
   return from === to ? `${from}${suffix}` : `${from} → ${to}${suffix}`
 }

@@ -28,10 +28,12 @@ export function buildExcerpt(
   fields: readonly string[],
   isBrief = false,
 ): readonly ExcerptLine[] {
+  // A run is a sequence of lines that are either all highlighted or all context.
   const runs: ExcerptLine[][] = []
   let fieldIndent = Number.POSITIVE_INFINITY
   for (const text of file.trimEnd().split('\n')) {
     const indent = indentOf(text)
+    // YAML allows a list's items to have the same indentation as their key.
     const isNested = indent > fieldIndent || (indent === fieldIndent && text.trimStart().startsWith('- '))
     if (!isNested) fieldIndent = Number.POSITIVE_INFINITY
     const isField = fields.some((prefix) => text.trim().startsWith(prefix))

@@ -1,5 +1,5 @@
-// The first frame of a scenario, stored by the build. The page shows it until the simulation has loaded and produced the same
-// frame.
+// The first frame of a scenario, stored by the build. The page shows it until the simulation has loaded and
+// produced the same frame.
 
 import { showFrame, useView } from '../../../../ui/store/view.ts'
 import firstFrames from '../../scenarios/index.ts?first-frames'

@@ -91,6 +91,7 @@ interface BodyProps {
 function StepBody({ scenario, lesson, step }: BodyProps) {
   const translate = useTranslate()
   if (lesson.phase === 'moving') {
+    // `lesson.step` is 1-based.
     const previous = scenario.steps[lesson.step - 2]
     const chapter = scenario.chapters.find(({ id }) => id === step.chapter)
     const intro = chapter === undefined || previous?.chapter === chapter.id ? '' : translate(chapter.intro)

@@ -22,6 +22,10 @@ export function LessonProgress({
   const chapterOf = (index: number): string | null => scenario.steps[index]?.chapter ?? null
   const chapter = scenario.chapters.find(({ id }) => id === chapterOf(lesson.step - 1))
   const sectionTitle = translate(chapter?.title ?? scenario.title)
+  const getMarkerState = (step: number) => {
+    if (step < lesson.step) return 'done'
+    return step === lesson.step ? 'now' : 'next'
+  }
   if (scenario.teachesCreationSteps)
     return (
       <RailProgress sectionTitle={sectionTitle} count={count}>
@@ -34,7 +38,7 @@ export function LessonProgress({
         {scenario.steps.map((step, index) => (
           <StepMarker
             key={step.id}
-            state={index + 1 < lesson.step ? 'done' : index + 1 === lesson.step ? 'now' : 'next'}
+            state={getMarkerState(index + 1)}
             startsGroup={index > 0 && step.chapter !== chapterOf(index - 1)}
             data-step-mark
             aria-label={texts.goTo(stepNumber(scenario, index + 1), translate(step.title))}

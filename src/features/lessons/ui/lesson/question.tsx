@@ -139,12 +139,12 @@ function Verdicts({ question, option }: Omit<QuestionProps, 'isOpen'>) {
   const translate = useTranslate()
   const isUnanswered = option === null
   const visibleOptions = question.options.filter(({ id, right }) => right || isUnanswered || id === option)
+  const orderedOptions = isUnanswered
+    ? visibleOptions
+    : visibleOptions.toSorted((a, b) => Number(a.right) - Number(b.right))
   return (
     <ul className="lesson-verdicts">
-      {(isUnanswered
-        ? visibleOptions
-        : [...visibleOptions].sort((a, b) => Number(a.right) - Number(b.right))
-      ).map(({ id, text, right, because }) => (
+      {orderedOptions.map(({ id, text, right, because }) => (
         <li key={id} data-right={right}>
           <p>
             <b aria-hidden="true">{right ? '✓' : '✕'}</b>{' '}

@@ -16,6 +16,7 @@ const MAX_ROWS = 6
 
 export function SchedulingTable({ decision }: { readonly decision: DecisionView }) {
   const texts = useTexts().lesson
+  // Sort the selected node first so that it survives the row limit, then sort all shown rows by name.
   const nodes = [...decision.nodes]
     .sort((a, b) => Number(b.node === decision.selectedNode) - Number(a.node === decision.selectedNode))
     .slice(0, MAX_ROWS)

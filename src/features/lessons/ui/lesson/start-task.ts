@@ -8,7 +8,8 @@ import { notify } from '../../../../ui/store/notices.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 /**
- * @param task a challenge ID, or `LAST_HANDS_ON_STEP` to go to the step that precedes the lesson's last hands-on step
+ * @param task a challenge ID, or `LAST_HANDS_ON_STEP` to go to the step that precedes the lesson's last
+ * hands-on step
  */
 export async function startTask(task: string): Promise<void> {
   try {

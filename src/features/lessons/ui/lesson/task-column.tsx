@@ -34,6 +34,8 @@ import { useView } from '../../../../ui/store/view.ts'
 /** The goal is graded on the cluster's next event, which occurs within this time. */
 const GRADING_DELAY_MICROS = 2_000_000
 
+const COMMAND_PATTERN = /^(?:time |kubectl |docker )/
+
 interface TaskProps {
   readonly task: ChallengeView
   readonly text: ChallengeText
@@ -47,7 +49,9 @@ export function TaskColumn({ task: latestTask }: Pick<TaskProps, 'task'>) {
   const translate = useTranslate()
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === task.id))
   // A challenge that starts at an earlier step rewinds the cluster, which undoes the lesson's last actions.
-  const step = useView(({ lesson }) => (lesson !== null && lesson.step < lesson.steps ? lesson.step : null))
+  const startStep = useView(({ lesson }) =>
+    lesson !== null && lesson.step < lesson.steps ? lesson.step : null,
+  )
   const [hintCountByTask, setHintCountByTask] = useState<ReadonlyMap<string, number>>(new Map())
   if (text === undefined) return null
   const isSolved = task.outcome === 'reached'
@@ -68,7 +72,7 @@ export function TaskColumn({ task: latestTask }: Pick<TaskProps, 'task'>) {
           <Prose source={translate((isSolved ? text.solved : null) ?? text.compare)} />
         </ReadingProse>
         <Checklist task={task} text={text} />
-        {step === null || isSolved ? null : <p className="task-from">{texts.beginsAt(step)}</p>}
+        {startStep === null || isSolved ? null : <p className="task-from">{texts.beginsAt(startStep)}</p>}
         {hints.slice(0, isSolved ? 0 : hintCount).map((hint, index) => (
           <Hint key={hint} taskId={task.id} source={hint} isSolution={index === hints.length - 1} />
         ))}
@@ -203,7 +207,7 @@ function Hint({ taskId, source, isSolution }: HintProps) {
   const texts = useTexts().lesson
   const commands = parseLightMarkdown(source)
     .flat()
-    .flatMap(({ kind, text }) => (kind === 'code' && /^(?:time |kubectl |docker )/.test(text) ? [text] : []))
+    .flatMap(({ kind, text }) => (kind === 'code' && COMMAND_PATTERN.test(text) ? [text] : []))
   const insertCommand = (command: string): void => {
     if (isSolution) markSolutionRevealed(taskId)
     fillTerminal(command)

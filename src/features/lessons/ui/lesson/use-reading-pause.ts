@@ -21,7 +21,10 @@ export function useReadingPause(lesson: LessonView): void {
 
 /** Turns autoplay off when the lesson ends or the learner leaves the script. */
 export function useStopAutoplayAtEnd(): void {
-  const shouldStop = useView((view) => (getActiveLesson(view)?.phase ?? 'end') === 'end')
+  const shouldStop = useView((view) => {
+    const phase = getActiveLesson(view)?.phase
+    return phase === undefined || phase === 'end'
+  })
   useEffect(() => {
     if (shouldStop) setAutoplay(false)
   }, [shouldStop])

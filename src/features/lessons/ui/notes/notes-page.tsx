@@ -87,7 +87,8 @@ function usePresentation(): {
 }
 
 function toRemoteCommand(event: KeyboardEvent): RemoteCommand | undefined {
-  const command = getKeyCommand(event, true)
+  const isPresenting = true
+  const command = getKeyCommand(event, isPresenting)
   if (command === 'play-pause' || command === 'next') return 'next-milestone'
   if (command === 'previous') return 'previous-milestone'
   return REMOTE_COMMANDS.find((candidate) => candidate === command)
