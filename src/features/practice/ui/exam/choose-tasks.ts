@@ -51,8 +51,11 @@ function drawTasks(
   return areas.flatMap(({ weight, tasks, exercises }, area) => {
     const available = exercises.filter((exercise) => !usedExercises.has(exercise))
     const selected: string[] = []
-    while (selected.length < (isLong ? tasks : 1) && available.length > 0)
-      selected.push(...available.splice(Math.floor(random() * available.length), 1))
+    const taskCount = isLong ? tasks : 1
+    while (selected.length < taskCount && available.length > 0) {
+      const index = Math.floor(random() * available.length)
+      selected.push(...available.splice(index, 1))
+    }
     for (const exercise of selected) usedExercises.add(exercise)
     // An area's points are divided among its tasks in proportion to their duration.
     const minutes = selected.reduce((sum, exercise) => sum + minutesOf(exercise), 0)

@@ -9,6 +9,8 @@ import { isTrack, tracks } from './tracks.ts'
 
 export const SHORT_EXAM = { tasks: 5, minutes: 30 }
 export const LONG_EXAM = { tasks: 16, minutes: 120 }
+/** Assumed for an exercise whose estimated time can't be parsed. */
+const DEFAULT_TASK_MINUTES = 5
 
 export function parseExamParams(search: string) {
   const params = new URLSearchParams(search)
@@ -34,6 +36,6 @@ export function buildExamTasks(
   { track, seed, isLong }: ExamSelection,
 ): readonly Task[] {
   const minutesOf = (exercise: string): number =>
-    parseMinutes(exercises.find(({ path }) => path === exercise)?.time ?? '') ?? 5
+    parseMinutes(exercises.find(({ path }) => path === exercise)?.time ?? '') ?? DEFAULT_TASK_MINUTES
   return exercises.length === 0 ? [] : chooseTasks(tracks[track], seed, isLong, minutesOf)
 }

@@ -14,6 +14,9 @@ import type { Area } from './tracks.ts'
 
 /** Out of 100 points. */
 const PASSING_SCORE = 66
+/** Slightly below 1, because an area's fractional points may not add up to its weight exactly. */
+const FULL_SCORE_RATIO = 0.99
+const COMPLETION_ICONS = { true: '✓', part: '', false: '✕' }
 
 interface ResultsProps {
   /** The query string that identifies the exam. */
@@ -98,7 +101,7 @@ function WeakestArea({ areas, tasks }: Pick<ResultsProps, 'areas' | 'tasks'>) {
   })
   // Break ties in favor of the area with the higher weight.
   const [weakest] = areaScores.toSorted((a, b) => a.earnedRatio - b.earnedRatio || b.weight - a.weight)
-  if (weakest === undefined || weakest.earnedRatio > 0.99) return null
+  if (weakest === undefined || weakest.earnedRatio > FULL_SCORE_RATIO) return null
   return <p>{texts.weakest(translate(weakest.title))}</p>
 }
 
@@ -135,7 +138,7 @@ function TaskRow({ task, index, area, item }: RowProps) {
       <p>{describeResult()}</p>
       <span>{startedTasks.includes(index) ? minutes(Math.ceil((spent[index] ?? 0) / 60)) : ''}</span>
       <b>
-        <span aria-hidden="true">{isDone ? '✓' : credit === 0 ? '✕' : ''}</span>{' '}
+        <span aria-hidden="true">{COMPLETION_ICONS[toCompletionState(credit)]}</span>{' '}
         {texts.score(Math.round(credit * task.points), maxPoints)}
       </b>
       {startedTasks.includes(index) ? (

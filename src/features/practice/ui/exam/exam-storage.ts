@@ -137,9 +137,8 @@ function removeLegacyCopy({ start }: Exam): void {
 
 /** Saves an attempt, and takes it over from any other tab. */
 export function claimExam(exam: Exam): ExamClaim {
-  for (const expired of loadExams()
-    .slice(MAX_ATTEMPTS)
-    .filter(({ end }) => end < Date.now())) {
+  const oldAttempts = loadExams().slice(MAX_ATTEMPTS)
+  for (const expired of oldAttempts.filter(({ end }) => end < Date.now())) {
     removeStored(attemptKey(expired))
     removeStored(ownerKey(expired))
     discardExamDrafts(expired.start)

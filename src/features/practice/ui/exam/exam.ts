@@ -119,6 +119,7 @@ async function flushOpenTask(): Promise<void> {
     })
   isTaskConnected = false
   await pendingFlush
+  // `handleTaskMessage` sets the flag again for messages that arrive during the wait.
   isTaskConnected = false
 }
 

@@ -26,7 +26,7 @@ export const TARGET_ORIGIN = window.location.protocol === 'file:' ? '*' : window
 
 export const isTrustedOrigin = (origin: string): boolean => TARGET_ORIGIN === '*' || origin === TARGET_ORIGIN
 
-const postSnapshot = (record: string | null, isLast: boolean): void =>
+const postSnapshot = (record: string | null, { isLast = false } = {}): void =>
   window.parent.postMessage(
     { type: 'vitrine:task-kept', record, isLast } satisfies TaskSnapshotMessage,
     TARGET_ORIGIN,
@@ -36,15 +36,15 @@ const postSnapshot = (record: string | null, isLast: boolean): void =>
 async function sendFinalSnapshot(): Promise<void> {
   const { flushPendingLines } = await import('../../../../ui/page/panels/kubectl/terminal.ts')
   await flushPendingLines().catch(() => undefined)
-  postSnapshot(await call('share').catch(() => null), true)
+  postSnapshot(await call('share').catch(() => null), { isLast: true })
 }
 
 /** Starts reporting the student's actions to the exam page. */
 export function startTaskReporting(): void {
   // The first record isn't available until the cluster starts, but the exam page must know earlier that this
   // iframe can respond.
-  postSnapshot(null, false)
-  useSnapshot.subscribe(({ snapshot }) => postSnapshot(snapshot?.text ?? null, false))
+  postSnapshot(null)
+  useSnapshot.subscribe(({ snapshot }) => postSnapshot(snapshot?.text ?? null))
   window.addEventListener('message', ({ origin, source, data }) => {
     if (isTrustedOrigin(origin) && source === window.parent && data === TASK_CLOSING_MESSAGE)
       void sendFinalSnapshot()

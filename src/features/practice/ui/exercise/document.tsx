@@ -122,17 +122,19 @@ function Listing({ code }: { readonly code: Code }) {
   const isRunnable = code.action !== 'copy'
   const isFile = !isRunnable && FILE_CONTENT_PATTERN.test(code.text)
   const copy = (): Promise<void> => navigator.clipboard.writeText(code.text).then(() => setCopied(true))
+  const copyTitle = isFile ? texts.copy : texts.copyToTerminal
+  const copyIcon = isCopied ? '✓' : '↳'
   return (
     <>
       <Button
         shape="lines"
         className="exercise-listing"
         data-action={isRunnable || undefined}
-        title={isRunnable ? texts.run : isFile ? texts.copy : texts.copyToTerminal}
+        title={isRunnable ? texts.run : copyTitle}
         onClick={() => (isFile ? copy().catch(() => {}) : sendToTerminal(code))}
       >
         <CodeLines text={code.text.trimEnd()} />
-        <span aria-hidden="true">{isRunnable ? '⏎' : isCopied ? '✓' : '↳'}</span>
+        <span aria-hidden="true">{isRunnable ? '⏎' : copyIcon}</span>
       </Button>
       {isCopied ? (
         <small className="exercise-copied" role="status">
@@ -153,6 +155,11 @@ function sendToTerminal({ action, text }: Code): void {
 
 /** Matches a program name followed by an argument. Authors also format names, labels and states as code. */
 const COMMAND_PATTERN = /^(?:sudo +)?[a-z./][\w./-]* +\S/
+
+function isClickable({ action, text }: Code): boolean {
+  if (isExamMode || action === null) return false
+  return action !== 'copy' || COMMAND_PATTERN.test(text)
+}
 
 function InlineNode({ inline }: { readonly inline: Inline }) {
   const texts = useTexts(practiceTexts).exercise
@@ -180,11 +187,8 @@ function InlineNode({ inline }: { readonly inline: Inline }) {
         </del>
       )
     case 'code':
-      return isExamMode ||
-        inline.action === null ||
-        (inline.action === 'copy' && !COMMAND_PATTERN.test(inline.text)) ? (
-        <CodeSpan text={inline.text} />
-      ) : (
+      if (!isClickable(inline)) return <CodeSpan text={inline.text} />
+      return (
         <Button
           variant="plain"
           className="exercise-code"
@@ -212,9 +216,9 @@ function InlineNode({ inline }: { readonly inline: Inline }) {
 function PortButton({ link: { machine, port, path, content } }: { readonly link: PortLink }) {
   const texts = useTexts(practiceTexts).exercise
   const host = machine === 1 ? 'localhost' : `node0${machine - 1}`
-  const line = `curl http://${host}:${port ?? 80}${path}`
-  if (isExamMode)
-    return content.length === 0 ? <code>{`${host}:${port ?? 80}`}</code> : <Inlines content={content} />
+  const address = `${host}:${port ?? 80}`
+  const line = `curl http://${address}${path}`
+  if (isExamMode) return content.length === 0 ? <code>{address}</code> : <Inlines content={content} />
   return (
     <Button
       variant="plain"

@@ -52,8 +52,11 @@ import { withoutTitle } from './without-title.ts'
  * True if the exercise has a single step with a check, and no introduction. Its closing text then appears
  * below the check result instead of on a separate page.
  */
-const isSingleTask = ({ pages }: ExerciseView): boolean =>
-  pages.length === 3 && pages[0]?.blocks.en.length === 0 && pages[1]?.hasCheck === true
+function isSingleTask({ pages }: ExerciseView): boolean {
+  // The third page is the closing text.
+  const [introduction, step] = pages
+  return pages.length === 3 && introduction?.blocks.en.length === 0 && step?.hasCheck === true
+}
 
 /**
  * Returns the indexes of the pages that have text or a check. The closing page of a single-task exercise is
@@ -77,10 +80,10 @@ export function ExerciseColumn({ practice: rawPractice }: { readonly practice: P
   const page = text.pages[practice.page]
   if (page === undefined) return null
   const check = practice.checks[practice.page]
-  const isFinished =
-    practice.page === listContentPages(text).at(-1) && (!page.hasCheck || check?.exitCode === 0)
-  const { task, stages } = splitTaskAndHints(page, language)
   const isSolved = check?.exitCode === 0
+  const isLastPage = practice.page === listContentPages(text).at(-1)
+  const isFinished = isLastPage && (!page.hasCheck || isSolved)
+  const { task, stages } = splitTaskAndHints(page, language)
   // Once the task is solved, offer only the solution, for comparison.
   const availableHints = isSolved ? stages.filter(({ kind }) => kind === 'solution') : stages
   const hintKey = `${practice.page} ${isSolved}`
@@ -251,30 +254,32 @@ function NextAction({ text, practice, page, isDone, children }: NextActionProps)
   const courseResult = useCourse(isChecking || isDone ? exercises : null)
   useCheckShortcut(waitsForCheck)
   const checkLabel = practice.checks[practice.page] === undefined ? texts.check : texts.checkAgain
-  return (
-    <ContinueFooter>
-      <SetupStatus setUp={practice.setup} />
-      {isChecking ? <WaitProgress label={texts.checking} /> : null}
-      {waitsForCheck ? (
+  const renderPrimaryButton = (): ReactNode => {
+    if (waitsForCheck)
+      return (
         <ContinueButton aria-keyshortcuts="Control+Enter" aria-disabled={isChecking} onClick={checkNow}>
           <span>{isChecking ? texts.checking : checkLabel}</span>
           <kbd>{texts.checkKey}</kbd>
         </ContinueButton>
-      ) : next === undefined ? (
-        // An exam task has no link to other exercises.
-        isExamTask ? null : (
-          <NextExerciseLink
-            courseResult={courseResult}
-            isSolved={text.pages.every(
-              ({ hasCheck }, index) => !hasCheck || practice.checks[index]?.exitCode === 0,
-            )}
-          />
-        )
-      ) : (
+      )
+    if (next !== undefined)
+      return (
         <ContinueButton onClick={() => openPage(next)}>
           <span>{practice.page === 0 ? texts.begin : texts.next}</span>
         </ContinueButton>
-      )}
+      )
+    // An exam task has no link to other exercises.
+    if (isExamTask) return null
+    const hasPassedAllChecks = text.pages.every(
+      ({ hasCheck }, index) => !hasCheck || practice.checks[index]?.exitCode === 0,
+    )
+    return <NextExerciseLink courseResult={courseResult} isSolved={hasPassedAllChecks} />
+  }
+  return (
+    <ContinueFooter>
+      <SetupStatus setUp={practice.setup} />
+      {isChecking ? <WaitProgress label={texts.checking} /> : null}
+      {renderPrimaryButton()}
       <SecondaryActions>
         <Button variant="quiet" disabled={previous === undefined} onClick={() => openPage(previous ?? 0)}>
           <span aria-hidden="true">←</span> {texts.previous}
@@ -358,7 +363,7 @@ function useCheckShortcut(isEnabled: boolean): void {
       event.stopPropagation()
       void checkNow()
     }
-    document.addEventListener('keydown', onKeyDown, true)
-    return () => document.removeEventListener('keydown', onKeyDown, true)
+    document.addEventListener('keydown', onKeyDown, { capture: true })
+    return () => document.removeEventListener('keydown', onKeyDown, { capture: true })
   }, [isEnabled])
 }

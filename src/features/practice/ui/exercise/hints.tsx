@@ -46,15 +46,10 @@ export function HintLink({ stage, onReveal }: { readonly stage: HintStage; onRev
     else recordHintViewed(stage.kind === 'details' ? JSON.stringify(stage.blocks) : stage.kind)
     onReveal()
   }
+  const label = stage.kind === 'solution' ? texts.solution : showDiagnosis
   return (
     <Button variant="quiet" shape="lines" className="exercise-hint-link" onClick={handleClick}>
-      {stage.kind === 'details' ? (
-        <Inlines content={stage.summary} />
-      ) : stage.kind === 'solution' ? (
-        texts.solution
-      ) : (
-        showDiagnosis
-      )}
+      {stage.kind === 'details' ? <Inlines content={stage.summary} /> : label}
     </Button>
   )
 }

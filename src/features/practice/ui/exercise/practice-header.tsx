@@ -32,9 +32,10 @@ export function PracticeHeader({ onStartOver }: { onStartOver(): void }) {
       run: () => window.location.assign(buildExerciseUrl(folder, null)),
     },
   ]
+  const exerciseTitle = title === undefined ? '' : translate(title)
   return (
     <PageHeader sections={[useDiagramSection(), links]}>
-      <h1>{isIncident ? incident.title : title === undefined ? '' : translate(title)}</h1>
+      <h1>{isIncident ? incident.title : exerciseTitle}</h1>
     </PageHeader>
   )
 }

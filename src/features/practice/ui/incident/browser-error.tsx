@@ -25,7 +25,8 @@ export function BrowserError({ service }: { readonly service: string }) {
   const [failure, setFailure] = useState(recentFailure)
   if (recentFailure !== '' && recentFailure !== failure) setFailure(recentFailure)
   if (failure === '') return null
-  if (/^\d+$/.test(failure)) return <q>{browserError.error(failure)}</q>
+  const isHttpStatus = /^\d+$/.test(failure)
+  if (isHttpStatus) return <q>{browserError.error(failure)}</q>
   const code = CERTIFICATE_ERRORS.get(failure)
   if (code !== undefined) return <q>{browserError.notPrivate(code)}</q>
   return <q>{failure === 'refused' ? browserError.refused : browserError.late}</q>

@@ -16,8 +16,10 @@ export function findClueLines({ shows, subject }: Clue, command: string, output:
   // A Pod's or a ReplicaSet's name starts with its owner's, and may follow a kind, as in `pod/shop-0`.
   const isSubject = (word = ''): boolean =>
     word.split('/').some((name) => name === subject || name.startsWith(`${subject}-`))
+  // A table of all namespaces starts with a NAMESPACE column.
   const nameColumn = /\s(?:-A|--all-namespaces)\b/.test(command) ? 1 : 0
-  const namesSubject = splitWords(command.split('|')[0]?.replace(NAMESPACE_FLAG, '') ?? '').some(isSubject)
+  const [commandBeforePipe = ''] = command.split('|')
+  const namesSubject = splitWords(commandBeforePipe.replace(NAMESPACE_FLAG, '')).some(isSubject)
   const lines = output.split('\n')
   const isAboutSubject = (line: string, index: number): boolean => {
     const heading = lines
@@ -33,7 +35,7 @@ export function findClueLines({ shows, subject }: Clue, command: string, output:
 
 /** The author's own command counts even without a line to highlight, because the clue may be a missing object. */
 export function revealsCause(clue: Clue, command: string, output: string): boolean {
-  const normalize = (line: string): string => splitWords(line).slice(1).sort().join(' ')
-  const isAuthorsCommand = normalize(command) === normalize(clue.look) && output.includes(clue.shows)
+  const toSortedArgs = (line: string): string => splitWords(line).slice(1).sort().join(' ')
+  const isAuthorsCommand = toSortedArgs(command) === toSortedArgs(clue.look) && output.includes(clue.shows)
   return isAuthorsCommand || findClueLines(clue, command, output).length > 0
 }

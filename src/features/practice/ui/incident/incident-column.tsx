@@ -27,12 +27,16 @@ import { recordHintViewed } from '../exercise/help-usage.ts'
 import { BrowserError } from './browser-error.tsx'
 import {
   currentIncidentId,
+  isNumberedIncident,
   showPostmortem,
   useHealthySeconds,
   useIncident,
   useIncidentText,
   useLossRatio,
 } from './incident.ts'
+
+/** Each root cause has two hints: the command to run, and then what its output shows. */
+const HINTS_PER_CAUSE = 2
 
 export function IncidentColumn() {
   const texts = useTexts(practiceTexts).incident
@@ -44,7 +48,7 @@ export function IncidentColumn() {
   return (
     <ReadingColumn className="incident">
       <p className="incident-meta">
-        <span>{incidentId.number === 0 ? texts.title : texts.levelAndNumber(incidentId)}</span>
+        <span>{isNumberedIncident(incidentId) ? texts.levelAndNumber(incidentId) : texts.title}</span>
         {incident === null ? null : <time>{texts.sinceAlarm(formatDuration(now - incident.alarmAt))}</time>}
       </p>
       <h2>
@@ -114,6 +118,10 @@ function HealthSummary() {
     ({ status }) => status !== 'Running' && status !== 'Completed',
   ).length
   const apiserver = Object.values(processes).find(({ kind }) => kind === 'kube-apiserver')
+  const describePods = (): string => {
+    if (userPods.length === 0) return texts.noPods
+    return notRunningCount === 0 ? texts.allRunning : texts.notRunning(notRunningCount)
+  }
   return (
     <ul className="incident-health">
       <li className="incident-alarm" data-bad={lossRatio !== null}>
@@ -136,13 +144,7 @@ function HealthSummary() {
       <HealthRow
         isHealthy={userPods.length > 0 && notRunningCount === 0}
         name={texts.pods}
-        status={
-          userPods.length === 0
-            ? texts.noPods
-            : notRunningCount === 0
-              ? texts.allRunning
-              : texts.notRunning(notRunningCount)
-        }
+        status={describePods()}
       />
       <HealthRow
         isHealthy={apiserver?.up === true}
@@ -173,8 +175,8 @@ function RecoveryFooter() {
   const causes = useIncidentText()?.causes ?? []
   const translate = useTranslate()
   const [hintCount, setHintCount] = useState(0)
-  // Each root cause has two hints: the command to run, and then what its output shows.
-  const cause = causes[Math.ceil(hintCount / 2) - 1]
+  const cause = causes[Math.ceil(hintCount / HINTS_PER_CAUSE) - 1]
+  const showsOnlyCommand = hintCount % HINTS_PER_CAUSE === 1
   return (
     <ContinueFooter className="incident-footer incident-recovery">
       {cause === undefined ? null : (
@@ -185,7 +187,7 @@ function RecoveryFooter() {
           </Button>
         </p>
       )}
-      {cause === undefined || hintCount % 2 === 1 ? null : (
+      {cause === undefined || showsOnlyCommand ? null : (
         <p className="incident-hint">
           <Sentence text={translate(cause.clue)} />
         </p>
@@ -205,7 +207,7 @@ function RecoveryFooter() {
       <SecondaryActions>
         <Button
           variant="quiet"
-          disabled={hintCount >= 2 * causes.length}
+          disabled={hintCount >= HINTS_PER_CAUSE * causes.length}
           onClick={() => {
             recordHintViewed(`night ${hintCount}`)
             setHintCount(hintCount + 1)

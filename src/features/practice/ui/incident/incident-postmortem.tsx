@@ -15,6 +15,7 @@ import { useIncident, useIncidentText, useServiceTraffic } from './incident.ts'
 const SECOND = 1_000_000
 /** The number of seconds before the fault that the chart shows. */
 const LEAD_IN_SECONDS = 20
+const MIN_CHART_SECONDS = 60
 const WIDTH = 900
 const HEIGHT = 54
 /**
@@ -23,6 +24,7 @@ const HEIGHT = 54
 const LEADER_LINE = { top: HEIGHT + 34, bottom: HEIGHT + 58 }
 /** The maximum number of output lines to show. */
 const MAX_LINES = 7
+const LINES_AFTER_CLUE = 2
 
 const outputOf = ({ output }: CommandView): string => output.map(({ text }) => text).join('')
 
@@ -106,8 +108,8 @@ function OutputExcerpt({ output, cause, line }: OutputExcerptProps) {
   const [clueIndex = 0] = clueLines
   // Only the whole list shows that an object is missing.
   const lineCount = clueLines.length === 0 ? lines.length : MAX_LINES
-  // Ends the excerpt two lines after the clue, unless the clue is near the top.
-  const from = Math.max(0, clueIndex - MAX_LINES + 3)
+  const preferredEnd = clueIndex + 1 + LINES_AFTER_CLUE
+  const from = Math.max(0, preferredEnd - MAX_LINES)
   return (
     <pre>
       <b>$ {line}</b>
@@ -149,7 +151,7 @@ function RequestTimeline({ clues }: { readonly clues: readonly (CommandView | un
   const start = incident.brokenAt / SECOND - LEAD_IN_SECONDS
   const { secondsPerColumn } = traffic.history
   const columns = buildColumns(traffic.history, start)
-  const end = Math.max(start + 60, (columns.at(-1)?.from ?? 0) + secondsPerColumn)
+  const end = Math.max(start + MIN_CHART_SECONDS, (columns.at(-1)?.from ?? 0) + secondsPerColumn)
   const x = (second: number): number => ((second - start) / (end - start)) * WIDTH
   const maxRequests = Math.max(1, ...columns.map(({ ok, lost }) => ok + lost))
   const width = Math.max(1, (secondsPerColumn / (end - start)) * WIDTH - 1)
@@ -170,12 +172,11 @@ function RequestTimeline({ clues }: { readonly clues: readonly (CommandView | un
   // The labels occupy equal-width columns in chronological order, so they never overlap and their leader
   // lines never cross.
   const events = markers.toSorted((a, b) => a.at - b.at)
-  const renderLeaderLine = ({ at, kind }: (typeof events)[number], index: number) => (
-    <path
-      data-kind={kind}
-      d={`M${x(at / SECOND)} ${HEIGHT}V${LEADER_LINE.top}L${((index + 0.5) * WIDTH) / events.length} ${LEADER_LINE.bottom}`}
-    />
-  )
+  const renderLeaderLine = ({ at, kind }: (typeof events)[number], index: number) => {
+    const labelX = ((index + 0.5) * WIDTH) / events.length
+    const path = `M${x(at / SECOND)} ${HEIGHT}V${LEADER_LINE.top}L${labelX} ${LEADER_LINE.bottom}`
+    return <path data-kind={kind} d={path} />
+  }
   const renderLabel = ({ at, label, kind }: (typeof events)[number]) => (
     <li data-kind={kind}>
       <b>{formatTime(at)}</b> {label}

@@ -33,6 +33,7 @@ import {
   backToTerminal,
   buildIncidentUrl,
   currentIncidentId,
+  isNumberedIncident,
   useIncident,
   useRecordFixed,
 } from './incident.ts'
@@ -101,19 +102,19 @@ export function IncidentResult() {
         <ExerciseLessonLink topics={topics ?? []} />
       </ReadingScroll>
       <ContinueFooter>
-        {incidentId.number === 0 ? <NextStopButton /> : <NextIncident />}
+        {isNumberedIncident(incidentId) ? <NextIncident /> : <NextStopButton />}
         <SecondaryActions>
           <Button variant="quiet" onClick={backToTerminal}>
             {texts.backToTerminal}
           </Button>
-          {incidentId.number === 0 ? null : (
+          {isNumberedIncident(incidentId) ? (
             <SubmitResult
               summary={results.incident(texts.levelAndNumber(incidentId), outcome, lost)}
               startedAt={useAttempt.getState().startedAt}
               selfReported={getHelpUsage()}
               getRecords={async () => [await call('share')]}
             />
-          )}
+          ) : null}
         </SecondaryActions>
       </ContinueFooter>
     </ReadingColumn>
@@ -145,8 +146,9 @@ function useCheckFailure(resolvedAt: number | null): LocalizedText | null {
 function LevelProgress() {
   const texts = useTexts(practiceTexts).incident
   const fixedIncidents = useFixedIncidents()
-  const { level, number } = currentIncidentId()
-  if (number === 0) return null
+  const incidentId = currentIncidentId()
+  if (!isNumberedIncident(incidentId)) return null
+  const { level } = incidentId
   const quickFixCount = countQuickFixes(level, fixedIncidents)
   const unlockedLevel = getUnlockedLevel(fixedIncidents)
   if (unlockedLevel > level) return <p className="incident-level">{texts.levelUnlocked(unlockedLevel)}</p>

@@ -12,6 +12,6 @@ export const useIncidentScreen = create<{ readonly screen: 'incident' | 'postmor
 /** True once the incident is resolved or the learner gives up, until the learner returns to the terminal. */
 export function useIsPostmortemVisible(): boolean {
   const { screen } = useIncidentScreen()
-  const isResolved = (usePractice()?.incident?.resolution ?? null) !== null
+  const isResolved = usePractice()?.incident?.resolution != null
   return screen === 'postmortem' || (isResolved && screen === 'incident')
 }

@@ -46,33 +46,36 @@ export function useLossRatio(): LossRatio | null {
   return traffic === null || isHealthy ? null : computeLossRatio(traffic, now)
 }
 
+const isResolved = (): boolean => useView.getState().practice?.incident?.resolution != null
+
 export function showPostmortem(): void {
-  if ((useView.getState().practice?.incident?.resolution ?? null) === null) recordSolutionViewed()
+  if (!isResolved()) recordSolutionViewed()
   request('pause')
   useIncidentScreen.setState({ screen: 'postmortem' })
 }
 
 export function backToTerminal(): void {
-  const isResolved = (useView.getState().practice?.incident?.resolution ?? null) !== null
   // A learner who gave up can still fix the incident, which opens the postmortem again.
-  useIncidentScreen.setState({ screen: isResolved ? 'terminal' : 'incident' })
+  useIncidentScreen.setState({ screen: isResolved() ? 'terminal' : 'incident' })
   request('play', {})
 }
 
 /**
  * Returns the incident ID in the URL, which selects the same incident for every user. Number 0 means an
- * incident from a custom folder.
+ * incident that was opened by its path, from the learning path or a custom folder.
  */
 export function currentIncidentId(): IncidentId {
   return parseIncidentId(window.location.search) ?? { level: 1, number: 0 }
 }
+
+export const isNumberedIncident = ({ number }: IncidentId): boolean => number !== 0
 
 export const buildIncidentUrl = ({ level, number }: IncidentId): string =>
   buildLocalizedUrl({ incident: String(number), ...(level === 1 ? {} : { level: String(level) }) })
 
 /**
  * Counts a resolved incident toward unlocking the next difficulty level, unless the learner viewed the
- * postmortem first. Replays and incidents from custom folders don't count either.
+ * postmortem first. Replays and incidents without a number don't count either.
  */
 export function useRecordFixed(): void {
   const incident = useIncident()

@@ -19,6 +19,10 @@ const SPAWN_INTERVAL_SECONDS = 1.1
 /** In pixels per second. */
 const SPEED = 46
 const START_X = { served: 702, lost: 560 }
+/** Beyond these positions, a figure has left the scene. */
+const END_X = { served: 980, lost: -60 }
+/** The scale of a figure that stands at `GROUND_Y`. Larger figures are closer, so they are drawn lower. */
+const BASE_SIZE = 0.66
 const GROUND_Y = 248
 /** The moment that the scene shows when it isn't animated. */
 const STATIC_FRAME_SECONDS = 10.3
@@ -71,12 +75,12 @@ function computeFigure(isServed: boolean, elapsedSeconds: number): Figure | null
   const distance = elapsedSeconds * SPEED
   if (isServed) {
     const x = START_X.served + distance
-    return x > 980 ? null : { isServed, x, size: 0.66, opacity: Math.max(0.25, 1 - distance / 330) }
+    if (x > END_X.served) return null
+    return { isServed, x, size: BASE_SIZE, opacity: Math.max(0.25, 1 - distance / 330) }
   }
   const x = START_X.lost - distance
-  return x < -60
-    ? null
-    : { isServed, x, size: 0.78 + distance / 800, opacity: Math.min(1, 0.6 + elapsedSeconds) }
+  if (x < END_X.lost) return null
+  return { isServed, x, size: 0.78 + distance / 800, opacity: Math.min(1, 0.6 + elapsedSeconds) }
 }
 
 /** Updates the DOM directly on every animation frame, bypassing React. */
@@ -117,9 +121,10 @@ function Figures({ service }: { readonly service: string }) {
         shape.setAttribute('href', isServed ? '#incident-served' : '#incident-lost')
         // The figure bobs slightly with each step.
         const bounce = Math.abs(Math.sin(x / 9)) * 2.2
+        const y = GROUND_Y + (size - BASE_SIZE) * 46 - bounce
         shape.setAttribute(
           'transform',
-          `translate(${x.toFixed(1)} ${(GROUND_Y + (size - 0.66) * 46 - bounce).toFixed(1)}) scale(${size.toFixed(3)})`,
+          `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${size.toFixed(3)})`,
         )
         shape.setAttribute('opacity', opacity.toFixed(2))
       })

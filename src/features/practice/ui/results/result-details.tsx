@@ -133,6 +133,16 @@ interface ActionRowProps {
 function ActionRow({ action: { line, output, succeeded, isCheck }, time, url }: ActionRowProps) {
   const texts = useTexts(practiceTexts).results
   const outputLines = output.trimEnd().split('\n')
+  const renderOutput = () => {
+    if (isCheck) return <p>{output.trim()}</p>
+    if (output.trim() === '') return null
+    return (
+      <pre>
+        {outputLines.slice(0, MAX_LINES).join('\n')}
+        {outputLines.length > MAX_LINES ? '\n…' : ''}
+      </pre>
+    )
+  }
   return (
     <li data-done={succeeded} data-check={isCheck}>
       <a
@@ -146,14 +156,7 @@ function ActionRow({ action: { line, output, succeeded, isCheck }, time, url }: 
       </a>
       <div>
         {isCheck ? <strong>{line}</strong> : <code>{line}</code>}
-        {isCheck ? (
-          <p>{output.trim()}</p>
-        ) : output.trim() === '' ? null : (
-          <pre>
-            {outputLines.slice(0, MAX_LINES).join('\n')}
-            {outputLines.length > MAX_LINES ? '\n…' : ''}
-          </pre>
-        )}
+        {renderOutput()}
       </div>
       {/* Only checks get a check mark, because a command that succeeds may still be the wrong one. */}
       <span aria-hidden="true">{succeeded === false ? '✕' : isCheck ? '✓' : ''}</span>

@@ -31,7 +31,7 @@ const RECORDS_PARAM = 'did'
 const RESULT_URL_PATTERN = /\?([^\s#?]{1,600})#([^\s#?<>"]{1,400000})/g
 /** Enough for a class, including some duplicate submissions. */
 const MAX_RESULTS = 100
-const MAX_NAME_LENGTH = 60
+export const MAX_NAME_LENGTH = 60
 
 export const buildResultUrl = ({
   search,
@@ -83,7 +83,8 @@ function findSenderName(text: string, embeddedName: string): string {
   const line = lines.at(-2)?.trim() ?? ''
   // A greeting or a chat timestamp may precede the name.
   const nameIndex = Math.max(line.indexOf(`${embeddedName}: `), line.indexOf(`${embeddedName}：`))
-  const hasEmbeddedName = embeddedName !== '' && nameIndex >= 0 && !/\p{L}$/u.test(line.slice(0, nameIndex))
+  const startsInsideWord = /\p{L}$/u.test(line.slice(0, nameIndex))
+  const hasEmbeddedName = embeddedName !== '' && nameIndex >= 0 && !startsInsideWord
   return hasEmbeddedName ? embeddedName : (SENDER_LINE_PATTERN.exec(line)?.[1] ?? '')
 }
 
@@ -132,6 +133,8 @@ function parseResult(search: string, params: URLSearchParams): SubmittedResult {
     const value = Number(params.get(name))
     return Number.isFinite(value) ? value : 0
   }
+  // Trailing punctuation belongs to the surrounding sentence, not to the URL.
+  const encodedRecords = /^[\w.-]*/.exec(params.get(RECORDS_PARAM) ?? '')?.[0] ?? ''
   return {
     search,
     studentName: (params.get('by') ?? '').slice(0, MAX_NAME_LENGTH),
@@ -139,8 +142,7 @@ function parseResult(search: string, params: URLSearchParams): SubmittedResult {
     hintCount: readNumber('help'),
     sawSolution: readNumber('solution') === 1,
     seconds: readNumber('seconds'),
-    // Trailing punctuation belongs to the surrounding sentence, not to the URL.
-    records: (/^[\w.-]*/.exec(params.get(RECORDS_PARAM) ?? '')?.[0] ?? '').replace(/\.$/, '').split('.'),
+    records: encodedRecords.replace(/\.$/, '').split('.'),
   }
 }
 

@@ -86,8 +86,8 @@ export function ResultsPage() {
   const results = useResults(pastedResults)
   const progressReports = parseProgressReports(text)
   const replays = useReplays(results.flatMap(({ parts }) => parts.filter(({ record }) => record !== '')))
-  const selectedResult =
-    results.length === 1 ? results[0] : openIndex === null ? undefined : results[openIndex]
+  const openedResult = openIndex === null ? undefined : results[openIndex]
+  const selectedResult = results.length === 1 ? results[0] : openedResult
   useDocumentAttributes()
   return (
     <ListPage className="results-page">
@@ -211,6 +211,8 @@ function ResultRow({ result, duplicate, replays, isOpen, onSelect }: ResultRowPr
   const isReplayed = partReplays.length === parts.filter(({ record }) => record !== '').length
   const outcomes = partReplays.flatMap(({ outcome }) => outcome ?? [])
   const lost = outcomes.flatMap((outcome) => outcome.lost ?? [])
+  // Only an exam reports its duration. Other results use the virtual time of their replay.
+  const totalMicros = result.seconds * 1_000_000 || outcomes.reduce((sum, { micros }) => sum + micros, 0)
   const divergence = (['different', 'unknown'] as const).find((history) =>
     partReplays.some(({ replay }) => replay?.history === history),
   )
@@ -245,13 +247,7 @@ function ResultRow({ result, duplicate, replays, isOpen, onSelect }: ResultRowPr
         {result.sawSolution ? <small> {texts.sawSolution}</small> : null}
         {result.hintCount > 0 ? <small> {texts.help(result.hintCount)}</small> : null}
       </td>
-      <td>
-        {isReplayed && outcomes.length > 0
-          ? formatDuration(
-              result.seconds * 1_000_000 || outcomes.reduce((sum, { micros }) => sum + micros, 0),
-            )
-          : ''}
-      </td>
+      <td>{isReplayed && outcomes.length > 0 ? formatDuration(totalMicros) : ''}</td>
       <td>{isReplayed && lost.length > 0 ? lost[0] : ''}</td>
       <td>{isReplayed ? partReplays.reduce((sum, { lines }) => sum + lines.length, 0) : ''}</td>
       <td>

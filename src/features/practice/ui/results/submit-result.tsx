@@ -10,7 +10,7 @@ import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { readStored, writeStored } from '../../../../ui/store/storage.ts'
 import type { SubmittedResult } from './result-link.ts'
-import { buildResultUrl, getAssignmentQuery, isReplay } from './result-link.ts'
+import { buildResultUrl, getAssignmentQuery, isReplay, MAX_NAME_LENGTH } from './result-link.ts'
 
 const NAME_STORAGE_KEY = 'vitrine.name'
 
@@ -87,7 +87,7 @@ export function SubmitResult({
       <Input
         id={fieldId}
         value={studentName}
-        maxLength={60}
+        maxLength={MAX_NAME_LENGTH}
         autoComplete="name"
         ref={focusOnMount}
         onChange={({ target }) => {

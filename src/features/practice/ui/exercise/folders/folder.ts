@@ -26,6 +26,8 @@ export async function readExerciseFiles(folder: ExerciseFolder, path: string): P
   ])
 }
 
-/** Reads the `index.json` and `structure.json` files, which define the exercises and their order. */
+/** True for `index.json` and `structure.json` files, which define the exercises and their order. */
+export const isIndexFile = (path: string): boolean => /(?:^|\/)(?:index|structure)\.json$/.test(path)
+
 export const readIndexFiles = (folder: ExerciseFolder): Promise<FolderFiles> =>
-  folder.read(folder.paths.filter((path) => /(?:^|\/)(?:index|structure)\.json$/.test(path)))
+  folder.read(folder.paths.filter(isIndexFile))

@@ -3,6 +3,7 @@
 import { practiceTexts } from '../../../../../ui/i18n/practice-texts.ts'
 import { notify } from '../../../../../ui/store/notices.ts'
 import { useSettings } from '../../../../../ui/store/settings.ts'
+import { isIndexFile } from './folder.ts'
 import type { ImportedFolder } from './imported.ts'
 import { saveImportedFolder } from './imported.ts'
 import { buildExerciseUrl, toImportedLocation } from './index.ts'
@@ -14,8 +15,7 @@ export async function importExercises(pendingFolder: Promise<ImportedFolder>): P
   const texts = practiceTexts[useSettings.getState().language].exercise
   try {
     const { name, files } = await pendingFolder
-    if (!Object.keys(files).some((path) => /(?:^|\/)(?:index|structure)\.json$/.test(path)))
-      return notify(texts.noExercise)
+    if (!Object.keys(files).some(isIndexFile)) return notify(texts.noExercise)
     await saveImportedFolder({ name, files })
     window.location.assign(buildExerciseUrl(toImportedLocation(name), null))
   } catch (error) {

@@ -51,10 +51,8 @@ export async function saveImportedFolder({ name, files }: ImportedFolder): Promi
 
 /** Reads a folder that was picked or dropped. Rejects with `RangeError` if it is too large. */
 export async function importFolder(inputFiles: readonly InputFile[]): Promise<ImportedFolder> {
-  if (
-    inputFiles.length > MAX_INPUT_FILES ||
-    inputFiles.reduce((bytes, { file }) => bytes + file.size, 0) > MAX_FOLDER_BYTES
-  )
+  const totalBytes = inputFiles.reduce((bytes, { file }) => bytes + file.size, 0)
+  if (inputFiles.length > MAX_INPUT_FILES || totalBytes > MAX_FOLDER_BYTES)
     throw new RangeError('the folder is too large')
   const files: Record<string, Uint8Array> = {}
   for (const { path, file } of inputFiles)

@@ -39,6 +39,7 @@ export async function loadServedFolder(baseUrl: string): Promise<ExerciseFolder 
 
 const INDEX_FILE = 'index.json'
 const MARKDOWN_IMAGE_PATTERN = /!\[[^\]]*\]\(\s*([^)\s]+)/g
+const URL_SCHEME_PATTERN = /^\w+:/
 
 /**
  * Loads an exercise from a server without a file list, by fetching only the files that it references.
@@ -76,6 +77,7 @@ function listReferencedFiles(indexJson: string): readonly string[] {
     return value
   }
   try {
+    // The reviver visits the fields at every depth.
     JSON.parse(indexJson, collectPath)
   } catch {
     return []
@@ -87,8 +89,9 @@ const PATH_FIELDS = new Set(['text', 'background', 'foreground', 'courseData', '
 
 function listImagePaths(path: string, bytes: string | Uint8Array): readonly string[] {
   const text = typeof bytes === 'string' ? bytes : new TextDecoder().decode(bytes)
+  // The placeholder origin only lets `URL` resolve relative paths.
   const documentUrl = new URL(path, 'http://folder/')
   return [...text.matchAll(MARKDOWN_IMAGE_PATTERN)].flatMap(([, src = '']) =>
-    /^\w+:/.test(src) ? [] : [decodeURIComponent(new URL(src, documentUrl).pathname.slice(1))],
+    URL_SCHEME_PATTERN.test(src) ? [] : [decodeURIComponent(new URL(src, documentUrl).pathname.slice(1))],
   )
 }
