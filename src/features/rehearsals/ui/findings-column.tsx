@@ -35,6 +35,10 @@ export function FindingsColumn({ session: { run, origin }, report, rows }: Props
     ({ field, id }) => field !== null && getActiveFix(run, id)?.state !== 'useless',
   )
   const errorCount = loaded?.mistakes.length ?? 0
+  const getFixLabel = ({ id }: RehearsalFinding): string | null => {
+    if (state !== 'over') return null
+    return getActiveFix(run, id) === undefined ? texts.tryFix : texts.seeFix
+  }
   const renderNextAction = (): ReactNode => {
     if (state !== 'over') {
       if (error?.code === 'NoWorkloads') return null
@@ -62,13 +66,7 @@ export function FindingsColumn({ session: { run, origin }, report, rows }: Props
               finding={finding}
               number={index + 1}
               isInTable={rows.some(({ worstRun }) => worstRun === finding.consequences[0].rehearsal)}
-              fixLabel={
-                state !== 'over'
-                  ? null
-                  : getActiveFix(run, finding.id) === undefined
-                    ? texts.tryFix
-                    : texts.seeFix
-              }
+              fixLabel={getFixLabel(finding)}
             />
           ))}
           <UnknownSubjects report={report} />

@@ -56,6 +56,10 @@ export function FixColumn({ session, report, finding, fix }: Props) {
   const { field, remedy, noFix } = finding
   const isComplete = report.state === 'over'
   const hint = isComplete ? texts.fixHint : texts.fixUnavailableHint
+  const getHeading = (): string => {
+    if (fix === undefined) return texts.fix
+    return fix.state === 'playing' ? texts.fixRunning : texts.fixIneffective
+  }
   return (
     <>
       <ScrollBox as="section" className="report-column" aria-label={texts.fix}>
@@ -64,13 +68,7 @@ export function FixColumn({ session, report, finding, fix }: Props) {
             <Fix fix={fix} edit={edit} hasFiles={'files' in session.origin} />
           ) : (
             <>
-              <h2>
-                {fix === undefined
-                  ? texts.fix
-                  : fix.state === 'playing'
-                    ? texts.fixRunning
-                    : texts.fixIneffective}
-              </h2>
+              <h2>{getHeading()}</h2>
               {remedy === null ? null : (
                 <>
                   <p className="report-fix">
@@ -148,7 +146,8 @@ function Fix({ fix: { title, text, cost, remainingIssues, patch, changes }, edit
     if (edit === undefined) return ''
     if (edit === null || edit.editedPaths.length === 0)
       return hasFiles ? texts.patchNotApplicable : texts.noFiles
-    return `${texts.patchedFiles(edit.editedPaths)} ${edit.unappliedChanges.length > 0 ? texts.patchPartlyApplicable : ''}`
+    const partialNote = edit.unappliedChanges.length > 0 ? texts.patchPartlyApplicable : ''
+    return `${texts.patchedFiles(edit.editedPaths)} ${partialNote}`
   }
   return (
     <>

@@ -122,9 +122,8 @@ async function getCurrentSource(): Promise<RehearsalSource> {
   const application = getUserApplication()
   if (application === null) return { history: await call('export', 'history') }
   // The user may have added nodes since loading the files.
-  const { length: nodes } = Object.values(useView.getState().diagram.hosts).filter(
-    ({ role }) => role === 'node',
-  )
+  const hosts = Object.values(useView.getState().diagram.hosts)
+  const nodes = hosts.filter(({ role }) => role === 'node').length
   return { files: application.files, machines: { ...application.machines, nodes } }
 }
 

@@ -42,6 +42,7 @@ export function ReportPage({ children }: { readonly children: ReactNode }) {
   useDocumentAttributes()
   useReportKeys(!isWatching)
   useEffect(() => void startReport(), [])
+  // When a replay closes, return the focus to the button that opened it.
   useEffect(() => {
     if (replay?.isOpen === false) replayTriggerRef.current = document.activeElement
     else if (replay === null && replayTriggerRef.current instanceof HTMLElement)

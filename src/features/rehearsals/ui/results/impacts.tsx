@@ -105,7 +105,10 @@ interface Props {
   readonly components: readonly Component[]
 }
 
-/** The impacts on `components`, one line per effect. If there are several components, each line names the affected ones. */
+/**
+ * The impacts on `components`, one line per effect. If there are several components, each line names the
+ * affected ones.
+ */
 export function Impacts({ report, row, components }: Props) {
   const texts = useTexts(reportTexts)
   const describeImpacts = useImpactText()

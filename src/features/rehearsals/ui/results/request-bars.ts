@@ -16,6 +16,8 @@ const TIMELINE_BARS = 75
 const MIN_AXIS_SECONDS = 20
 /** Extends the axis past the last failure. */
 const AXIS_PADDING_FACTOR = 1.15
+/** The time shown after the disruption, divided by the time shown before it. */
+const AFTER_TO_BEFORE_RATIO = 24
 /** Ticks are only placed within this fraction of the axis. */
 const TICK_RANGE_FRACTION = 0.94
 /**
@@ -33,7 +35,7 @@ export function buildAxis(services: readonly ServiceResult[]): Axis {
     { length: Math.ceil((TICK_RANGE_FRACTION * to) / step) },
     (_, index) => index * step,
   )
-  return { from: -to / 24, to, ticks }
+  return { from: -to / AFTER_TO_BEFORE_RATIO, to, ticks }
 }
 
 function findFailedShares({ spans, recovered }: ServiceResult, edges: readonly number[]): readonly number[] {

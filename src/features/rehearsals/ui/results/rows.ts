@@ -149,16 +149,16 @@ export function findAvailability(
   const { pods = {} } = report.placements.find(({ seed }) => seed === run.seed) ?? {}
   if (subjects.some((subject) => pods[subject]?.some((node) => run.unreachedNodes.includes(node))))
     return 'unreached'
-  const isUnknown =
-    report.unknown.some(
-      ({ subject }) => subjects.includes(subject) || subject === `Service/${services[0]}`,
-    ) || report.workloads.some(({ subject, ready }) => !ready && subjects.includes(subject))
-  if (isUnknown || !run.finished) return 'unknown'
+  const isUnknown = report.unknown.some(
+    ({ subject }) => subjects.includes(subject) || subject === `Service/${services[0]}`,
+  )
+  const isUnready = report.workloads.some(({ subject, ready }) => !ready && subjects.includes(subject))
+  if (isUnknown || isUnready || !run.finished) return 'unknown'
   return run.services.some(({ service }) => services.includes(service)) ? 'available' : 'unmeasured'
 }
 
-export const isCausedBy = ({ blames }: RehearsalResult, { cause, subjects }: RehearsalFinding): boolean =>
-  blames.some((blame) => blame.cause === cause && subjects.includes(blame.subject))
+export const isCausedBy = (run: RehearsalResult, { cause, subjects }: RehearsalFinding): boolean =>
+  run.blames.some((impact) => impact.cause === cause && subjects.includes(impact.subject))
 
 /** Sorts by the worst impact, and then by the number of impacts. */
 function compareImpactLists(a: readonly ComponentImpact[], b: readonly ComponentImpact[]): number {
@@ -187,6 +187,9 @@ export function buildRows(
 ): readonly Row[] {
   const runsByKey = groupBy(report.rehearsals, keyOf)
   return [...groupBy(report.planned, keyOf)].flatMap(([key, planned]) => {
+    const [disruption] = planned
+    if (disruption === undefined) return []
+    const { kind, target } = disruption
     const runs = runsByKey.get(key) ?? []
     const [worst] = runs
       .map((run) => ({
@@ -195,8 +198,7 @@ export function buildRows(
       }))
       .sort((a, b) => compareRuns(a.run, b.run) || compareImpactLists(a.impacts, b.impacts))
     const status = findStatus(runs, planned.length)
-    const result = { key, status, runs, worstRun: worst?.run ?? null, impacts: worst?.impacts ?? [] }
-    return planned.slice(0, 1).map(({ kind, target }) => ({ kind, target, ...result }))
+    return [{ kind, target, key, status, runs, worstRun: worst?.run ?? null, impacts: worst?.impacts ?? [] }]
   })
 }
 
@@ -223,11 +225,10 @@ export function buildOverview(report: RehearsalReport, components: readonly Comp
     components,
     (a, b) => severityOf(b.outcome) - severityOf(a.outcome) || rank(a) - rank(b),
   )
-  return isRunning(report)
-    ? rows
-    : mergeEqualRows(
-        rows.toSorted((a, b) => rank(a.worstRun) - rank(b.worstRun) || compareRows(a, b)),
-      ).toSorted(compareRows)
+  if (isRunning(report)) return rows
+  // Cited rows come first so that they represent the rows that are merged with them.
+  const citedFirst = rows.toSorted((a, b) => rank(a.worstRun) - rank(b.worstRun) || compareRows(a, b))
+  return mergeEqualRows(citedFirst).toSorted(compareRows)
 }
 
 /** Merges the rows that differ only in their target and in durations. The first row of each group represents it. */

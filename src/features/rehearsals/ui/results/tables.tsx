@@ -184,7 +184,7 @@ interface ComparisonProps {
 
 export function ComparisonTable({ finding, components, report, fixedReport }: ComparisonProps) {
   const texts = useTexts(reportTexts)
-  const [name] = components.length === 1 ? components.map((component) => component.name) : []
+  const name = components.length === 1 ? components[0]?.name : undefined
   const headings = fixedReport === undefined ? [texts.impact] : [texts.before, texts.after]
   return (
     <div className="rehearsal-card" data-compares={fixedReport !== undefined}>
