@@ -20,10 +20,10 @@ interface GoalActivity {
 
 export const getStartActivity = (stop: PathStop): Activity => ({ kind: stop.kind, stop })
 
-export const getGoalActivity = (stop: LessonStop): GoalActivity => ({
-  kind: stop.goal === EXPERIMENT ? 'experiment' : stop.goal === LAST_HANDS_ON_STEP ? 'handsOn' : 'task',
-  stop,
-})
+export function getGoalActivity(stop: LessonStop): GoalActivity {
+  if (stop.goal === EXPERIMENT) return { kind: 'experiment', stop }
+  return { kind: stop.goal === LAST_HANDS_ON_STEP ? 'handsOn' : 'task', stop }
+}
 
 /**
  * Returns a lesson's goal if it is unsolved and the learner has watched the lesson or run its experiment.

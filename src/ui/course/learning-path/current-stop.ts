@@ -15,7 +15,8 @@ export function findStopInUrl(): PathStop | undefined {
   if (incident !== null) return findIncidentStop(incident)
   const exercise = query.get('exercise')
   if (exercise === null) return findLessonStop(query.get('scenario'))
-  const exercisePath = [query.get('exercises') ?? [], exercise].flat().join('/').replace(/\/+$/, '')
+  const folder = query.get('exercises')
+  const exercisePath = (folder === null ? exercise : `${folder}/${exercise}`).replace(/\/+$/, '')
   const prefix = `${BUILT_IN_EXERCISES}/`
   return exercisePath.startsWith(prefix) ? findStop(exercisePath.slice(prefix.length)) : undefined
 }

@@ -67,8 +67,9 @@ function withStep(progress: Progress, { scenario: { name, steps }, lesson }: Les
   const stepId = steps[isEnd ? 0 : lesson.step - 1]?.id
   if (stepId === undefined) return progress
   const stored = progress.lessons[name]
-  const previousPlayedCount =
-    stored?.played ?? Math.max(1, steps.findIndex(({ id }) => id === stored?.at) + 1)
+  const resumeStep = Math.max(1, steps.findIndex(({ id }) => id === stored?.at) + 1)
+  const previousPlayedCount = stored?.played ?? resumeStep
+  // Only consecutive steps count, so jumping to the end doesn't mark the lesson as watched.
   const playedCount = lesson.step === previousPlayedCount + 1 ? lesson.step : previousPlayedCount
   const done = stored?.done === true || (isEnd && playedCount >= lesson.steps)
   if (stored?.at === stepId && stored.done === done && stored.played === playedCount) return progress

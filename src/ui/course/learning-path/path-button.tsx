@@ -57,8 +57,8 @@ export function ActivityLabel({
 }) {
   const texts = useTexts(pathTexts)
   const { kind, stop } = activity
-  const nextCaption =
-    kind === stop.kind ? texts.withMinutes(texts.next[kind], stop.minutes) : texts.next[kind]
+  const isStartOfStop = kind === stop.kind
+  const nextCaption = isStartOfStop ? texts.withMinutes(texts.next[kind], stop.minutes) : texts.next[kind]
   return (
     <Label caption={isResumed ? texts.resume[kind] : nextCaption}>
       <Sentence text={useActivityTitle(activity)} />

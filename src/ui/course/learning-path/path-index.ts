@@ -59,6 +59,7 @@ export const loadPathIndex = loadOnce<PathIndex>({
  */
 export function usePathIndex(): PathIndex | null {
   const language = useLanguage()
+  // The state only triggers a render once `indexCache` has been filled.
   const [, setIndex] = useState<PathIndex | null>(null)
   useEffect(() => {
     loadPathIndex(language).then(setIndex, () => undefined)

@@ -66,8 +66,8 @@ export const exerciseIdOf = (collection: string, exercise: string): string => `$
 
 export const getQuestionId = (lesson: string, question: string): string => `${lesson}/${question}`
 
-const matchesIncident = (incident: FixedIncident, { level, number }: IncidentId): boolean =>
-  incident[0] === level && incident[1] === number
+const matchesIncident = ([level, number]: FixedIncident, id: IncidentId): boolean =>
+  level === id.level && number === id.number
 
 export function isSolved({ won, exercises, incidents }: Progress, stop: PathStop): boolean {
   if (stop.kind === 'lesson') return won.includes(getGoalId(stop))
@@ -175,7 +175,10 @@ export const withAnswer = (progress: Progress, question: string, isCorrect: bool
 /** Records a fixed incident. A slower fix never overwrites a quick one. */
 export function withIncident(progress: Progress, [level, number, isQuick]: FixedIncident): Progress {
   const existing = progress.incidents.find((incident) => matchesIncident(incident, { level, number }))
-  if (existing !== undefined && (existing[2] || !isQuick)) return progress
+  if (existing !== undefined) {
+    const [, , wasQuick] = existing
+    if (wasQuick || !isQuick) return progress
+  }
   return {
     ...progress,
     incidents: [...progress.incidents.filter((incident) => incident !== existing), [level, number, isQuick]],

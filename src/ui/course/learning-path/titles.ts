@@ -36,5 +36,6 @@ export function useBestRunSummary(activity: Activity | null): string | null {
   const measure = best === undefined ? undefined : index?.stops[lesson]?.measures?.[best.measure]
   if (best === undefined || measure === undefined) return null
   const { unit, atMost = Number.POSITIVE_INFINITY, atLeast = 0 } = measure
-  return `${texts.bestRun(best.value, unit)} ${best.value > atMost ? texts.atMost(atMost) : texts.atLeast(atLeast)}`
+  const goal = best.value > atMost ? texts.atMost(atMost) : texts.atLeast(atLeast)
+  return `${texts.bestRun(best.value, unit)} ${goal}`
 }

@@ -64,7 +64,9 @@ function ProgressPageContent({ code, clearCode }: { readonly code: string | null
     setMerged(true)
     clearCode()
   }
-  const note = code !== null ? texts.damaged : hasMerged ? texts.merged : null
+  const mergedNote = hasMerged ? texts.merged : null
+  // The note is shown only without `sharedProgress`, so a code at that point is one that failed its checksum.
+  const note = code === null ? mergedNote : texts.damaged
   return (
     <main className="progress-page-main">
       <div className="progress-page-content">

@@ -45,7 +45,8 @@ export function formatProgressReport(
     reviewCount === 0 ? [] : [texts.toReview(reviewCount)],
     [link],
   ]
-  return `${paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n')}\n`
+  const paragraphTexts = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))
+  return `${paragraphTexts.join('\n\n')}\n`
 }
 
 /** One student's self-reported progress. */
@@ -70,6 +71,7 @@ const TOTAL = /^(?:\d+ of (\d+) solved|已通过 \d+ \/ (\d+))/
 const TOTAL_WATCHED = /(\d+) more watched|另有 (\d+)/
 const SOLVED = /(\d+) of \d+ solved|已通过 (\d+)/
 const WATCHED = /(\d+) watched|(?:已观看|看过) (\d+)/
+const LINK_START = /(?:https?|file):|\?progress=|#progress=/
 /**
  * Matches the other lines that `formatProgressReport` writes, so that they aren't mistaken for a sender's
  * name.
@@ -157,9 +159,8 @@ export function parseProgressReports(text: string): readonly ProgressReport[] {
       }
       pendingReport = withPart(pendingReport, Number(english ?? chinese), counts)
     } else if (code !== null) {
-      const author =
-        extractName(line.slice(0, Math.max(0, line.search(/(?:https?|file):|\?progress=|#progress=/)))) ||
-        sender
+      const textBeforeLink = line.slice(0, Math.max(0, line.search(LINK_START)))
+      const author = extractName(textBeforeLink) || sender
       // A link preceded by a sender's name doesn't belong to the pending report.
       if (pendingReport !== null && author !== '') reports.push(pendingReport)
       reports.push(withLink(author === '' ? pendingReport : null, author, code))

@@ -50,7 +50,8 @@ export function ProgressSidebar({ note }: { readonly note: string | null }) {
   const progress = useProgress()
   const [copyResult, setCopyResult] = useState<CopyResult | null>(null)
   const copyReport = async (): Promise<void> => {
-    const shareUrl = `${buildPageUrl(new URLSearchParams(PROGRESS_PAGE_PARAMS))}#progress=${encodeProgress(progress, catalog)}`
+    const pageUrl = buildPageUrl(new URLSearchParams(PROGRESS_PAGE_PARAMS))
+    const shareUrl = `${pageUrl}#progress=${encodeProgress(progress, catalog)}`
     const reportText = formatProgressReport(
       progress,
       language,

@@ -9,6 +9,7 @@ import type { ProgressCatalog } from './progress-code.ts'
 /** Suspends until the exercises and the questions are loaded. */
 export function useProgressCatalog(): ProgressCatalog {
   const language = useLanguage()
+  // Start both downloads before the first `use` suspends.
   const [index, questions] = [loadPathIndex.forRender(language), loadPathQuestions.forRender(language)]
   return {
     practice: use(index).morePractice.map(({ id }) => id),

@@ -82,9 +82,10 @@ const MAX_LINKS_PER_KIND = 3
 
 export function ExerciseLinks({ exercises }: { readonly exercises: readonly ExerciseEntry[] }) {
   const { kinds } = useLazyTexts().topics
-  const visibleExercises = [false, true].flatMap((selectIncidents) =>
-    exercises.filter(({ isIncident }) => isIncident === selectIncidents).slice(0, MAX_LINKS_PER_KIND),
-  )
+  const visibleExercises = [
+    ...exercises.filter(({ isIncident }) => !isIncident).slice(0, MAX_LINKS_PER_KIND),
+    ...exercises.filter(({ isIncident }) => isIncident).slice(0, MAX_LINKS_PER_KIND),
+  ]
   if (visibleExercises.length === 0) return null
   return (
     <ul className="exercise-links">

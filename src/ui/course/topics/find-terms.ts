@@ -8,7 +8,10 @@ export interface TermSpan extends Span {
   readonly topic?: Topic
 }
 
-const normalizeTerm = (name: string): string => name.toLowerCase().replace(/(?<=[a-rt-z]{2})s$/, '')
+/** A final "s" after two letters other than "s". It matches in "pods" but not in "ingress". */
+const PLURAL_SUFFIX = /(?<=[a-rt-z]{2})s$/
+
+const normalizeTerm = (name: string): string => name.toLowerCase().replace(PLURAL_SUFFIX, '')
 
 /** Finds a topic by its name or a synonym in either language, ignoring case and English plurals. */
 export const findTopicByName = (topics: readonly Topic[], term: string): Topic | undefined =>

@@ -71,17 +71,14 @@ function toBigrams(run: string): readonly string[] {
 }
 
 /** Splits text into lowercase word stems and Chinese bigrams, and removes stop words. */
-export const tokenize = (text: string): string[] =>
-  (
-    text
-      .normalize('NFKC')
-      .toLowerCase()
-      .replaceAll(CHINESE_STOP_WORDS, ' ')
-      .match(/\p{Script=Han}+|[a-z0-9]{2,}/gu) ?? []
-  ).flatMap((word) => {
+export function tokenize(text: string): string[] {
+  const normalizedText = text.normalize('NFKC').toLowerCase().replaceAll(CHINESE_STOP_WORDS, ' ')
+  const words = normalizedText.match(/\p{Script=Han}+|[a-z0-9]{2,}/gu) ?? []
+  return words.flatMap((word) => {
     if (HAN.test(word)) return toBigrams(word)
     return ENGLISH_STOP_WORDS.has(word) ? [] : [stem(word)]
   })
+}
 
 /**
  * Reduces "probes" and "probe", or "changed" and "change", to the same stem. Short words are left unchanged
@@ -127,9 +124,9 @@ export function createSearch(documents: readonly SearchDocument[], errors: reado
     // A pasted message may have been wrapped anywhere.
     const query = input.replaceAll('\n', ' ')
     const keywords = extractKeywords(query.slice(-MAX_QUERY_LENGTH))
-    const namedTopic = query === keywords ? topics.find((topic) => hasExactName(topic, query)) : undefined
+    const isTopicName = query === keywords && topics.some((topic) => hasExactName(topic, query))
     const matches = matchErrors(errors, query)
-    const candidates = matches.length > 0 || namedTopic !== undefined ? matches : matchFragment(errors, query)
+    const candidates = matches.length > 0 || isTopicName ? matches : matchFragment(errors, query)
     const errorResults = new Map<string, SearchDocument>()
     for (const error of candidates) {
       const topic = topics.find(({ key }) => key === error.topic)
@@ -184,8 +181,8 @@ function createKeywordSearch(documents: readonly SearchDocument[]): Search {
         kind === 'page' && !isTerm && [title, ...names].some((name) => queryMatchesName(query, name)),
     )
     // For a how-to question, the best lesson ranks above the topics.
-    const lessons =
-      query === rawQuery ? [] : limitedResults.filter(({ kind }) => kind === 'lesson').slice(0, 1)
+    const isHowTo = query !== rawQuery
+    const lessons = isHowTo ? limitedResults.filter(({ kind }) => kind === 'lesson').slice(0, 1) : []
     const bestPages = [...nameMatches, ...rankedDocuments].filter((document) => pages.includes(document))
     return [...new Set([...bestPages, ...lessons, ...limitedResults])]
   }
