@@ -32,6 +32,7 @@ interface CodeEditorProps {
   readonly onSubmit: () => void
 }
 
+const MIN_ROWS = 3
 /** In pixels. Must match the stylesheet. */
 const LINE_HEIGHT = 20
 const PADDING_TOP = 6
@@ -107,7 +108,7 @@ export function CodeEditor(props: CodeEditorProps) {
           className="code-text"
           aria-label={label}
           placeholder={placeholder}
-          rows={Math.max(lineCount, 3)}
+          rows={Math.max(lineCount, MIN_ROWS)}
           value={text}
           wrap="off"
           {...VERBATIM_INPUT}

@@ -34,14 +34,13 @@ export function fitOutput(
     const table = fitTable(lines.slice(0, limits.lines), DROPPABLE_COLUMNS, limits.columns)
     return getTableWidth(table) > limits.columns ? compactColumns(table) : table
   }
+  const isEventList = HEADER_PATTERN.test(output)
+  if (isEventList) return fitTable(lines.slice(0, limits.lines), DROPPABLE_EVENT_COLUMNS, limits.columns)
   const highlightIndex = lines.findIndex((line) => matchesHighlight(line, highlightPatterns))
-  const from =
-    highlightIndex < 0
-      ? -limits.lines
-      : Math.max(0, Math.min(highlightIndex - 1, lines.length - limits.lines))
-  return HEADER_PATTERN.test(output)
-    ? fitTable(lines.slice(0, limits.lines), DROPPABLE_EVENT_COLUMNS, limits.columns)
-    : lines.slice(from).slice(0, limits.lines)
+  // Start one line above the highlight, or earlier if too few lines follow it.
+  const highlightStart = Math.max(0, Math.min(highlightIndex - 1, lines.length - limits.lines))
+  const from = highlightIndex < 0 ? -limits.lines : highlightStart
+  return lines.slice(from).slice(0, limits.lines)
 }
 
 const getTableWidth = (table: readonly string[]): number =>
@@ -64,12 +63,13 @@ function removeColumn(table: readonly string[], column: string): readonly string
   const [header = ''] = table
   const match = new RegExp(`(?:^|  )${column}(?: {2,}|$)`).exec(header)
   if (match === null) return table
+  // Keep the two matched spaces before the title, which belong to the previous column.
   const from = match.index === 0 ? 0 : match.index + 2
   const end = match.index + match[0].length
   // Cells in the last column can be wider than its title, such as `1 (4s ago)`, so cut to the end of the
   // line.
-  const to = end === header.length ? undefined : end
-  return table.map((line) => (line.slice(0, from) + (to === undefined ? '' : line.slice(to))).trimEnd())
+  const isLastColumn = end === header.length
+  return table.map((line) => (line.slice(0, from) + (isLastColumn ? '' : line.slice(end))).trimEnd())
 }
 
 /** Reduces the gap between table columns from three spaces to one. */

@@ -39,10 +39,13 @@ const trimLines = (block: string): string =>
 
 const isWide = (character: string): boolean => /[\p{Script=Han}，。；：！？、“”（）《》…]/u.test(character)
 
+/** Captures code, bold text or emphasized text, in that order. */
+const SPAN_PATTERN = /`([^`]+)`|\*\*([^*]+)\*\*|\*([^*\s](?:[^*]*[^*\s])?)\*/g
+
 function parseSpans(text: string): Paragraph {
   const spans: Span[] = []
   let end = 0
-  for (const match of text.matchAll(/`([^`]+)`|\*\*([^*]+)\*\*|\*([^*\s](?:[^*]*[^*\s])?)\*/g)) {
+  for (const match of text.matchAll(SPAN_PATTERN)) {
     if (match.index > end) spans.push({ kind: 'text', text: text.slice(end, match.index) })
     const [fullMatch, code, bold, emphasis = ''] = match
     if (code !== undefined) spans.push({ kind: 'code', text: code })

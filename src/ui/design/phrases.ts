@@ -42,20 +42,15 @@ const isChinese = (text: string): boolean => /^\p{Script=Han}/u.test(text)
 export const estimateEmWidth = (text: string): number =>
   text.length - 0.45 * (text.match(/[ -~]/g)?.length ?? 0)
 
+/** Matches a flag, a Latin word or number, or a run of Chinese characters, whitespace or other symbols. */
+const TOKEN_PATTERN =
+  /(?<!\S)--?[A-Za-z][\w.:/%=-]*|[A-Za-z\d][\w.:/%-]*|\p{Script=Han}+|\s+|[^\sA-Za-z\d\p{Script=Han}]+/gu
+
 function splitWords(text: string, wordSegmenter: Intl.Segmenter): readonly string[] {
-  const parts =
-    text.match(
-      /(?<!\S)--?[A-Za-z][\w.:/%=-]*|[A-Za-z\d][\w.:/%-]*|\p{Script=Han}+|\s+|[^\sA-Za-z\d\p{Script=Han}]+/gu,
-    ) ?? []
-  return parts.flatMap((part) =>
-    isChinese(part)
-      ? part
-          .split(TERMS)
-          .flatMap((piece) =>
-            TERMS.test(piece) ? [piece] : Array.from(wordSegmenter.segment(piece), ({ segment }) => segment),
-          )
-      : [part],
-  )
+  const segmentUnlessTerm = (piece: string): readonly string[] =>
+    TERMS.test(piece) ? [piece] : Array.from(wordSegmenter.segment(piece), ({ segment }) => segment)
+  const parts = text.match(TOKEN_PATTERN) ?? []
+  return parts.flatMap((part) => (isChinese(part) ? part.split(TERMS).flatMap(segmentUnlessTerm) : [part]))
 }
 
 /**
@@ -65,6 +60,7 @@ function splitWords(text: string, wordSegmenter: Intl.Segmenter): readonly strin
  */
 function shouldJoin(phrase: string, previousWord: string, word: string): boolean {
   if (FLAG.test(word)) return false
+  // An opening bracket or quote stays with the next word, and other punctuation with the previous one.
   if (/^[^\p{L}\p{N}（“《]/u.test(word) || /[（“《]$/.test(phrase)) return true
   if (/[^\p{L}\p{N}]$/u.test(phrase)) return false
   const isSingleCharacter = isChinese(previousWord) && previousWord.length === 1
@@ -82,7 +78,8 @@ function shouldJoin(phrase: string, previousWord: string, word: string): boolean
 export function splitPhrases(text: string): readonly string[] | null {
   if (segmenter === null || !/\p{Script=Han}/u.test(text)) return null
   const pieces: string[] = []
-  let [previousWord, space] = ['', '']
+  let previousWord = ''
+  let space = ''
   for (const word of splitWords(text, segmenter)) {
     if (/^\s/.test(word)) {
       space = word
@@ -92,7 +89,8 @@ export function splitPhrases(text: string): readonly string[] | null {
     if (phrase !== undefined && shouldJoin(phrase, previousWord, word))
       pieces[pieces.length - 1] = phrase + space + word
     else pieces.push(...(space === '' ? [] : [space]), word)
-    ;[previousWord, space] = [word, '']
+    previousWord = word
+    space = ''
   }
   if (space !== '') pieces.push(space)
   return pieces

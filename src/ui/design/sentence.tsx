@@ -5,6 +5,7 @@ import { Code } from './prose.tsx'
 import { renderStaticChildren } from './static-children.ts'
 import { WholeWords } from './whole-words.tsx'
 
+/** Splitting at this pattern puts the captured code at the odd indexes. */
 const CODE_SPAN_PATTERN = /`([^`]+)`/
 
 const renderCode = (text: string): ReactNode => <Code text={text} />

@@ -2,16 +2,17 @@
 
 const NARROW_CHARS = /[iljtfrI.,:;|!'()[\] ]/
 const WIDE_CHARS = /[mwMW→×]/
+const WIDTHS_IN_EMS = { cjk: 1, narrow: 0.32, wide: 0.86, uppercase: 0.68, other: 0.57 }
 
 /** Returns the estimated width in pixels, given a font size in pixels. */
 export function estimateTextWidth(text: string, fontSize: number): number {
   let ems = 0
   for (const char of text) {
     // Characters above U+2E80 are treated as full-width CJK characters.
-    if (char > '\u2e80') ems += 1
-    else if (NARROW_CHARS.test(char)) ems += 0.32
-    else if (WIDE_CHARS.test(char)) ems += 0.86
-    else ems += char >= 'A' && char <= 'Z' ? 0.68 : 0.57
+    if (char > '\u2e80') ems += WIDTHS_IN_EMS.cjk
+    else if (NARROW_CHARS.test(char)) ems += WIDTHS_IN_EMS.narrow
+    else if (WIDE_CHARS.test(char)) ems += WIDTHS_IN_EMS.wide
+    else ems += char >= 'A' && char <= 'Z' ? WIDTHS_IN_EMS.uppercase : WIDTHS_IN_EMS.other
   }
   return ems * fontSize
 }

@@ -59,15 +59,10 @@ function addEntries(
     const position = { pointer: `${pointer}/${index}`, depth: depth + 1, ancestors }
     const dashes = `${index === 0 ? firstDashes : ''}- `
     const hasEntries = (isRecord(entry) || Array.isArray(entry)) && Object.keys(entry).length > 0
-    if (!hasEntries) addScalar(lines, entry, position, dashes, null)
     // The first line of an element is on the same line as its dash, as in handwritten YAML.
-    else
-      addEntries(
-        lines,
-        entry,
-        { pointer: position.pointer, depth: depth + 1, ancestors: [...ancestors, position.pointer] },
-        dashes,
-      )
+    if (hasEntries)
+      addEntries(lines, entry, { ...position, ancestors: [...ancestors, position.pointer] }, dashes)
+    else addScalar(lines, entry, position, dashes, null)
   })
 }
 

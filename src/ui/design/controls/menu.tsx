@@ -48,7 +48,8 @@ export function Menu({ label, position, onClose, children }: MenuProps) {
       open
       modal={false}
       onOpenChange={(isOpen, eventDetails) => {
-        if (!isOpen && (button === null || !isAnchorEvent(eventDetails, button))) onClose()
+        const isButtonPress = button !== null && isAnchorEvent(eventDetails, button)
+        if (!isOpen && !isButtonPress) onClose()
       }}
     >
       <Base.Portal>

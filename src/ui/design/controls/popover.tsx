@@ -48,9 +48,9 @@ interface AnchoredPopoverProps extends Pick<PopoverProps, 'label' | 'className' 
 export const AnchoredPopover = ({ anchor, label, className, onClose, children }: AnchoredPopoverProps) => (
   <Base.Root
     open
-    onOpenChange={(isOpen, eventDetails) =>
-      isOpen || isAnchorEvent(eventDetails, anchor) ? undefined : onClose()
-    }
+    onOpenChange={(isOpen, eventDetails) => {
+      if (!isOpen && !isAnchorEvent(eventDetails, anchor)) onClose()
+    }}
   >
     <Base.Portal>
       <Base.Positioner
