@@ -19,9 +19,8 @@ export function getLessonView({ scenario, lesson }: View): ViewName {
   const challenge = scenario?.challenges.find(({ id }) => id === lesson?.challenge?.id)
   const lessonView = challenge?.view ?? scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'application'
   // The Packet view is empty before the first hop, and challenges involve the entire cluster.
-  return lessonView === 'packet' && (lesson?.packet === null || lesson?.challenge !== null)
-    ? 'application'
-    : lessonView
+  const canShowPacket = lesson?.packet !== null && lesson?.challenge === null
+  return lessonView === 'packet' && !canShowPacket ? 'application' : lessonView
 }
 
 export function useActiveView(): ViewName {

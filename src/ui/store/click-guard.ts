@@ -145,11 +145,13 @@ function onFocus({ target }: FocusEvent): void {
 }
 
 function isTooSoon(button: Element | null, now: number): boolean {
-  if (button?.closest('[data-steady], [data-action]') == null || tracked.button !== button) return false
+  if (button === null || button !== tracked.button) return false
+  if (button.closest('[data-steady], [data-action]') === null) return false
   const millis = now - tracked.changedAt
   // The delay applies even if the user's previous click made the button appear.
   if (tracked.isNew && button.closest('[data-action]') !== null) return millis < MIN_VISIBLE_MILLIS
-  return millis < MIN_READ_MILLIS && tracked.changedAt - lastClick.at > CLICK_EFFECT_MILLIS
+  const wasChangedByClick = tracked.changedAt - lastClick.at <= CLICK_EFFECT_MILLIS
+  return millis < MIN_READ_MILLIS && !wasChangedByClick
 }
 
 /**
@@ -199,11 +201,11 @@ function holdWhileInspecting({ selected }: Selection): void {
 
 /** Installs the document-wide listeners that guard all buttons. */
 export function installClickGuard(): void {
-  document.addEventListener('pointermove', onPointer, true)
-  document.addEventListener('pointerover', onPointer, true)
+  document.addEventListener('pointermove', onPointer, { capture: true })
+  document.addEventListener('pointerover', onPointer, { capture: true })
   document.documentElement.addEventListener('pointerleave', release)
   document.addEventListener('focusin', onFocus)
   document.addEventListener('focusout', release)
-  document.addEventListener('click', onClick, true)
+  document.addEventListener('click', onClick, { capture: true })
   useSelection.subscribe(holdWhileInspecting)
 }

@@ -29,7 +29,7 @@ export const useIsIncident = (): boolean => {
   const isIncident = useExerciseText(({ text }) =>
     text === null ? URL_HAS_INCIDENT : text.incident !== null,
   )
-  const isOver = useView(({ practice }) => (practice?.incident?.resolution ?? null) !== null)
+  const isOver = useView(({ practice }) => practice?.incident?.resolution != null)
   return isIncident && !isOver
 }
 

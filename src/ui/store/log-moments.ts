@@ -40,9 +40,8 @@ const MAX_UPCOMING = 3
 export function selectUpcomingLines(forecast: readonly LogLine[], now: number): readonly LogLine[] {
   const futureLines = forecast.filter(({ at }) => at > now)
   const labeledLines = futureLines.filter(({ short }) => short !== null)
-  const selected = new Set(
-    [...labeledLines, ...futureLines.filter(({ short }) => short === null)].slice(0, MAX_UPCOMING),
-  )
+  const unlabeledLines = futureLines.filter(({ short }) => short === null)
+  const selected = new Set([...labeledLines, ...unlabeledLines].slice(0, MAX_UPCOMING))
   return futureLines.filter((line) => selected.has(line))
 }
 

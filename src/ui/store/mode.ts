@@ -6,7 +6,12 @@ import { showPane } from './pane.ts'
 import { showTools, useSettings } from './settings.ts'
 import { mayHaveLesson, useView } from './view.ts'
 
-/** `architecture`: components and their messages. `application`: Services, nodes and Pods. `sequence`: messages over time. `packet`: one request. */
+/**
+ * - `architecture`: components and their messages.
+ * - `application`: Services, nodes and Pods.
+ * - `sequence`: messages over time.
+ * - `packet`: one request.
+ */
 export const VIEWS = ['architecture', 'application', 'sequence', 'packet'] as const
 export type ViewName = (typeof VIEWS)[number]
 

@@ -29,13 +29,15 @@ export const useNotices = create<Notices>(() => ({ notices: [], lastId: 0 }))
  * blocking ones are kept.
  */
 export function notify(text: string, options: NoticeOptions = {}): void {
-  useNotices.setState(({ notices, lastId }) => ({
-    notices: [
-      ...notices.filter((notice) => notice.text !== text),
-      { ...options, id: lastId + 1, text },
-    ].filter(({ severity }, index, all) => severity === 'blocking' || index >= all.length - MAX_NOTICES),
-    lastId: lastId + 1,
-  }))
+  useNotices.setState(({ notices, lastId }) => {
+    const id = lastId + 1
+    const all = [...notices.filter((notice) => notice.text !== text), { ...options, id, text }]
+    const firstRecentIndex = all.length - MAX_NOTICES
+    return {
+      notices: all.filter(({ severity }, index) => severity === 'blocking' || index >= firstRecentIndex),
+      lastId: id,
+    }
+  })
 }
 
 export const dismiss = (id: number): void =>

@@ -30,8 +30,10 @@ export function buildLocalizedUrl(parameters: Readonly<Record<string, string>>):
   return buildPageUrl(query)
 }
 
+const LOOPBACK_HOST_PATTERN = /^(127(\.\d+){3}|\[::1\]|0\.0\.0\.0|(.+\.)?localhost)$/
+
 /** Returns true if the URL works only on this computer, because it points to a file or a loopback address. */
 export function isLocalUrl(url: string): boolean {
   const { protocol, hostname } = new URL(url)
-  return !/^https?:$/.test(protocol) || /^(127(\.\d+){3}|\[::1\]|0\.0\.0\.0|(.+\.)?localhost)$/.test(hostname)
+  return !/^https?:$/.test(protocol) || LOOPBACK_HOST_PATTERN.test(hostname)
 }

@@ -1,4 +1,4 @@
-// The entry point to the "Will it survive?" report, which the Lab feature renders and loads on demand.
+// The entry point to the "Will it survive?" report, which is in `features/rehearsals` and loads on demand.
 
 import { useMode } from './mode.ts'
 

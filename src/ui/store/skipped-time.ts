@@ -48,9 +48,9 @@ export function getSkippedMicros(
 ): number | null {
   const { skipping } = after
   const jump = after.now - before.now
-  const isJump =
-    expected === 'command' ? jump >= MIN_COMMAND_JUMP_MICROS : expected === 'step' && !after.playing
-  const jumpedMicros = isJump ? jump : 0
+  const isCommandJump = expected === 'command' && jump >= MIN_COMMAND_JUMP_MICROS
+  const isStepJump = expected === 'step' && !after.playing
+  const jumpedMicros = isCommandJump || isStepJump ? jump : 0
   const skippedMicros = skipping !== null ? skipping.to - skipping.from : jumpedMicros
   return skippedMicros >= MIN_NOTICE_MICROS ? skippedMicros : null
 }

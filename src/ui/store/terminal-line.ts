@@ -6,8 +6,10 @@ import { useMode } from './mode.ts'
 import { useView } from './view.ts'
 
 /**
- * `none`: this page has no terminal. `ready`: the line holds the unchanged next command of the lesson. `typing`: the user is
- * typing, or a program waits for input.
+ * - `none`: this page has no terminal.
+ * - `empty`: the line is empty, or the terminal is closed.
+ * - `ready`: the line holds the unchanged next command of the lesson.
+ * - `typing`: the user is typing, or a program waits for input.
  */
 export type LineState = 'none' | 'empty' | 'ready' | 'typing'
 

@@ -58,10 +58,8 @@ export function canAcceptLine({ practice, diagram, clock }: View): boolean {
  */
 function selectPrompt({ diagram: { terminal } }: Pick<View, 'diagram'>, isPracticing: boolean): string {
   const latestCommand = Object.values(terminal).at(-1)
-  return (
-    latestCommand?.prompt?.trimEnd() ??
-    (latestCommand === undefined && isPracticing ? EXERCISE_PROMPT : DEFAULT_PROMPT)
-  )
+  if (latestCommand === undefined) return isPracticing ? EXERCISE_PROMPT : DEFAULT_PROMPT
+  return latestCommand.prompt?.trimEnd() ?? DEFAULT_PROMPT
 }
 
 export function usePromptText(): string {

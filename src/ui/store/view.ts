@@ -163,6 +163,7 @@ export function showFrame(frame: Frame, receivedAt: number): void {
 
 export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
   const base = frame.reset ? emptyView : view
+  // A frame omits unchanged fields. Where null is a valid new value, `??` would wrongly keep the old one.
   return {
     opened: true,
     frameCount: view.frameCount + 1,
