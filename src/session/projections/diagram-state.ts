@@ -249,6 +249,10 @@ export interface WorkloadView {
   readonly note?: string
   /** For a ResourceQuota: the number of Pods that its namespace may have. */
   readonly maxPods?: number
+  /** For a ResourceQuota: `status.used.pods`. Omitted until the quota controller has counted the Pods. */
+  readonly usedPods?: number
+  /** For a ReplicaSet: `status.replicas`, which excludes finished and terminating Pods. */
+  readonly currentReplicas?: number
   /** The message of the latest FailedCreate Event. */
   readonly createError?: string
   /**

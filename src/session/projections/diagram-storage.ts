@@ -286,6 +286,7 @@ interface WorkloadObject extends KubeObject {
     readonly hard?: { readonly pods?: string }
     readonly template?: { readonly spec?: { readonly containers?: readonly { readonly image?: string }[] } }
   }
+  readonly status?: { readonly replicas?: number; readonly used?: { readonly pods?: string } }
 }
 
 /** Attaches a FailedCreate Event to its workload, because the rejected Pod itself is never stored. */
@@ -326,6 +327,7 @@ function reduceWorkload(
   const previous = diagram.workloads.get(key)
   const createError = previous?.createError
   const maxPods = resource === 'resourcequotas' ? workload.spec?.hard?.pods : undefined
+  const usedPods = resource === 'resourcequotas' ? workload.status?.used?.pods : undefined
   const view: WorkloadView = {
     key,
     kind: workload.kind,
@@ -335,6 +337,8 @@ function reduceWorkload(
     ...(note === undefined ? {} : { note }),
     ...(createError === undefined ? {} : { createError }),
     ...(maxPods === undefined ? {} : { maxPods: unitValue(maxPods) }),
+    ...(usedPods !== undefined && { usedPods: unitValue(usedPods) }),
+    ...(resource === 'replicasets' && { currentReplicas: workload.status?.replicas ?? 0 }),
     image: shortenImage(image),
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
     deleting: workload.metadata.deletionTimestamp !== undefined,

@@ -6,7 +6,6 @@ import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
-import { usePods } from '../frame/participants.ts'
 import { detailViewTexts } from '../texts.ts'
 
 /** The reason of the event that a controller records when a Pod is rejected. */
@@ -20,16 +19,11 @@ export function Quota() {
   const subjectClass = useSubjectClass()
   const objects = Object.values(useView(({ diagram }) => diagram.workloads))
   const quota = objects.find(({ maxPods }) => maxPods !== undefined)
-  const pods = usePods().filter(
-    ({ namespace, existsInApi, ended }) => namespace === quota?.namespace && existsInApi && !ended,
-  )
   const replicaSet = objects.findLast(
     ({ kind, namespace }) => kind === 'ReplicaSet' && namespace === quota?.namespace,
   )
   if (quota?.maxPods === undefined || replicaSet?.progress == null) return null
-  const currentReplicas = pods.filter(
-    ({ owner, deleting }) => owner === `${replicaSet.kind}/${replicaSet.name}` && !deleting,
-  ).length
+  const { currentReplicas = 0 } = replicaSet
   const { desired } = replicaSet.progress
   // `createError` is never cleared, so it applies only while Pods are missing.
   const rejection = currentReplicas < desired ? replicaSet.createError : undefined
@@ -66,7 +60,7 @@ export function Quota() {
       <li>
         <small>{texts.admission}</small>
         <ObjectShape kind={quota.kind} name={quota.name} className="admission-object">
-          <b className="admission-large">{texts.used(pods.length, quota.maxPods)}</b>
+          <b className="admission-large">{texts.used(quota.usedPods ?? 0, quota.maxPods)}</b>
         </ObjectShape>
       </li>
     </ol>
