@@ -67,7 +67,7 @@ test('reports why an autoscaler has no decision, and removes it on deletion', as
     max: 9,
     metricTarget: '50%',
     decision: 'no-request',
-    target: 'default/web',
+    target: { namespace: 'default', owner: 'Deployment/web' },
     history: [],
   })
   page.type('set resources deployment web --requests=cpu=20m')

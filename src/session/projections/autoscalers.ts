@@ -20,8 +20,9 @@ type SourceName = 'resource' | 'containerResource' | 'pods' | 'object' | 'extern
 
 /** The fields of the stored object that this projection reads. */
 interface HorizontalPodAutoscaler {
+  readonly metadata: { readonly namespace: string }
   readonly spec: {
-    readonly scaleTargetRef: { readonly name: string }
+    readonly scaleTargetRef: { readonly kind: string; readonly name: string }
     readonly minReplicas?: number
     readonly maxReplicas: number
     readonly metrics?: readonly Readonly<Partial<Record<SourceName, MetricSource>>>[]
@@ -42,8 +43,8 @@ export interface AutoscalerView {
   /** The target of the first metric as written in the manifest, such as `50%` or `200m`. */
   readonly metricTarget: string
   readonly decision: ReplicaDecision | AutoscalerProblem
-  /** The workload that it scales, as `namespace/name`. */
-  readonly target: string
+  /** The workload that it scales. `owner` is `kind/name`, as in the views of the workload's dependents. */
+  readonly target: { readonly namespace: string; readonly owner: string }
   /**
    * Recent decisions, oldest first: the time in microseconds, the load expressed as a number of Pods at
    * target usage, and the replica count.
@@ -90,7 +91,8 @@ function applyStorageEvent(
   const key = parseRegistryKey(event.key).object
   const { [key]: existing, ...others } = autoscalers
   if (event.op === 'delete') return others
-  const { spec, status } = event.object as HorizontalPodAutoscaler
+  const { metadata, spec, status } = event.object as HorizontalPodAutoscaler
+  const { kind, name } = spec.scaleTargetRef
   const [metric] = spec.metrics ?? []
   const source =
     metric?.resource ?? metric?.containerResource ?? metric?.pods ?? metric?.object ?? metric?.external
@@ -102,7 +104,7 @@ function applyStorageEvent(
       max: spec.maxReplicas,
       metricTarget: averageValue ?? value ?? `${averageUtilization}%`,
       decision: findProblem(status) ?? existing?.decision ?? 'new',
-      target: key.replace(/[^/]*$/, spec.scaleTargetRef.name),
+      target: { namespace: metadata.namespace, owner: `${kind}/${name}` },
       history: existing?.history ?? [],
     },
   }

@@ -19,10 +19,11 @@ const DOUBLING_DECISION: Decision = {
   windowSeconds: 0,
   waitSeconds: 0,
 }
+const TARGET = { namespace: 'default', owner: 'Deployment/web' }
 const MILLIBYTES_PER_MEBIBYTE = 1024 * 1024 * 1000
 
 const formatDecision = (decision: AutoscalerView['decision']) =>
-  formatFormula({ min: 1, max: 6, metricTarget: '50%', target: '', history: [], decision }, autoscalers)
+  formatFormula({ min: 1, max: 6, metricTarget: '50%', target: TARGET, history: [], decision }, autoscalers)
 
 test.each<[Partial<Decision>, object]>([
   [

@@ -4,7 +4,6 @@
 
 import './load.css'
 import type { AutoscalerView, PodView } from '../../../../session/protocol/views.ts'
-import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
 import { KindIcon } from '../../../drawing/shapes/kind-icon.tsx'
 import { PodName } from '../../../drawing/shapes/pod-card.tsx'
 import { PodShape } from '../../../drawing/shapes/shapes.tsx'
@@ -56,12 +55,14 @@ export function Load() {
   )
 }
 
-/**
- * Matches a Deployment's Pods by name prefix, and a StatefulSet's Pods by their direct owner. `target` is
- * `namespace/name`.
- */
-const belongsToTarget = (target: string, pod: PodView): boolean =>
-  [splitPodName(pod)[0], ownerNameOf(pod)].some((name) => `${pod.namespace}/${name}` === target)
+/** Returns the Pods that the target owns, either directly or through a dependent such as a ReplicaSet. */
+function useTargetPods({ namespace, owner }: AutoscalerView['target']): readonly PodView[] {
+  const dependents = Object.values(useView(({ diagram }) => diagram.workloads)).filter(
+    (workload) => workload.namespace === namespace && workload.owner === owner,
+  )
+  const owners = new Set([owner, ...dependents.map(({ kind, name }) => `${kind}/${name}`)])
+  return usePods().filter((pod) => pod.namespace === namespace && owners.has(pod.owner ?? ''))
+}
 
 const toPercent = (fraction: number): string => `${(fraction * 100).toFixed(2)}%`
 
@@ -74,8 +75,8 @@ function Chart({
 }) {
   const texts = useTexts(detailViewTexts).load
   const now = useView(({ clock }) => Math.ceil(clock.now / REFRESH_MICROS) * REFRESH_MICROS)
-  const pods = usePods()
-    .filter((pod) => belongsToTarget(target, pod) && !pod.deleting && pod.existsInApi)
+  const pods = useTargetPods(target)
+    .filter((pod) => !pod.deleting && pod.existsInApi)
     .sort((a, b) => startTimeOf(a) - startTimeOf(b))
   const { levels, bars, line, excess, load } = buildLoadChart(
     history,
