@@ -311,6 +311,8 @@ export interface ProposalView {
   readonly copies: Readonly<Record<string, EntryCopyView>>
   /** The members that are known to have persisted the entry. */
   readonly acknowledged: readonly string[]
+  /** True if `acknowledged` is a majority. The leader commits the entry once it learns of this. */
+  readonly isOnQuorum: boolean
   /** The time at which a quorum had persisted the entry, or null if it isn't committed yet. */
   readonly committedAt: number | null
   /** The `seq` of the client's request. */

@@ -26,8 +26,10 @@ const append = (at: number, to: string, ...indexes: number[]): TraceEvent => {
   return event({ seq: 1, cause: 0, type: 'raft', to, deliveredAt: at, message })
 }
 
+const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'].map((id) => ({ id, kind: 'etcd', host: id }))
+
 const reduce = (...events: TraceEvent[]) =>
-  events.reduce(reduceDiagram, createEmptyDiagram({ hosts: [], processes: [] })).proposals
+  events.reduce(reduceDiagram, createEmptyDiagram({ hosts: [], processes: MEMBERS })).proposals
 
 test('counts a member that persisted an entry even if the leader commits before its acknowledgment', () => {
   const proposals = reduce(
@@ -38,6 +40,12 @@ test('counts a member that persisted an entry even if the leader commits before 
   )
   expect([...(proposals.get('7')?.acknowledged ?? [])].sort()).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
   expect(proposals.get('7')?.committedAt).toBe(2)
+})
+
+test('an entry is on a quorum once two of three members have persisted it', () => {
+  const events = [entry(0, 'etcd-1', 'proposed'), entry(1, 'etcd-1', 'persisted')]
+  expect(reduce(...events).get('7')?.isOnQuorum).toBe(false)
+  expect(reduce(...events, entry(2, 'etcd-2', 'persisted')).get('7')?.isOnQuorum).toBe(true)
 })
 
 test('MsgApp starts the follower’s write and identifies the object', () => {

@@ -21,9 +21,11 @@ export function reduceEntry(diagram: DiagramTables, event: EntryEvent): DiagramT
   const { at, process } = event
   // Merge the lists, because the leader may commit before it has received every acknowledgment.
   const acknowledged = [...new Set([...existing.acknowledged, ...(event.acknowledged ?? [process])])]
-  if (event.step === 'committed') return putProposal(diagram, { ...existing, acknowledged, committedAt: at })
+  const isOnQuorum = acknowledged.length > diagram.members.size / 2
+  if (event.step === 'committed')
+    return putProposal(diagram, { ...existing, acknowledged, isOnQuorum, committedAt: at })
   const copies = { ...existing.copies, [process]: buildPersistedCopy(diagram, existing, event) }
-  return putProposal(diagram, { ...existing, acknowledged, copies })
+  return putProposal(diagram, { ...existing, acknowledged, isOnQuorum, copies })
 }
 
 const putProposal = (diagram: DiagramTables, proposal: ProposalView): DiagramTables =>
@@ -46,6 +48,7 @@ function addProposal(
     at,
     copies: { [process]: { since: at, persistedAt: null } },
     acknowledged: [],
+    isOnQuorum: false,
     committedAt: null,
     proposal,
   })

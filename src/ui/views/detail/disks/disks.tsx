@@ -34,7 +34,7 @@ export function Disks() {
   const pods = usePods()
   const hosts = useHosts('node')
   const ackCount = write?.acknowledged.length ?? 0
-  const hasQuorum = ackCount > members.length / 2
+  const hasQuorum = write?.isOnQuorum === true
   const replicationLabel = write && (
     <b data-tone={hasQuorum ? 'ok' : 'now'}>{texts.replicationCount(ackCount, members.length, hasQuorum)}</b>
   )
