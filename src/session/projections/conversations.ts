@@ -1,6 +1,8 @@
 // Counts the API requests of each running terminal command and the objects that it receives, so that a lesson
 // can compare polling with watching.
 import type { ApiMessage } from '../../cluster/api/messages.ts'
+import type { KubeObject } from '../../cluster/api/objects.ts'
+import { getControllerOf } from '../../cluster/api/owner-references.ts'
 import type { Delivery } from '../../simulator/process.ts'
 import type { TraceEvent } from '../../simulator/trace.ts'
 import { isMessage } from '../../simulator/trace.ts'
@@ -14,6 +16,8 @@ export interface Conversation {
   readonly command: number
   /** The total number of objects in responses and watch events. */
   readonly objectCount: number
+  /** The controller's name for each of the latest Table rows that has one, keyed by the object's name. */
+  readonly ownerNames: Readonly<Record<string, string>>
   /** Whether the latest request is a watch. */
   readonly isWatching: boolean
   readonly requestTimes: readonly number[]
@@ -27,6 +31,8 @@ export interface Conversation {
 /** The process that runs the user's commands. */
 const CLIENT = 'kubectl'
 const MAX_TIMESTAMPS = 100
+/** The page draws only the last few rows of a command's output. */
+const MAX_OWNER_NAMES = 20
 /** Bounds the list, because a command can end without an output event, for example when it is interrupted. */
 const MAX_COMMANDS = 8
 
@@ -49,6 +55,7 @@ function reduce(conversations: readonly Conversation[], event: TraceEvent): read
       requestId: null,
       isWatching: false,
       objectCount: 0,
+      ownerNames: {},
       requestTimes: [],
       eventTimes: [],
     },
@@ -86,14 +93,38 @@ function computeUpdate(
       return {
         lastReceivedSeq: seq,
         objectCount: conversation.objectCount + countObjects(message.response.body),
+        ownerNames: addOwnerNames(conversation, message.response.body),
       }
     case 'watch':
-      return message.event.type === 'BOOKMARK'
-        ? {}
-        : { objectCount: conversation.objectCount + 1, eventTimes: appendTimestamp(conversation.eventTimes) }
+      if (message.event.type === 'BOOKMARK') return {}
+      return {
+        objectCount: conversation.objectCount + 1,
+        ownerNames: addOwnerNames(conversation, message.event.object),
+        eventTimes: appendTimestamp(conversation.eventTimes),
+      }
     default:
       return {}
   }
+}
+
+interface TableBody {
+  readonly apiVersion?: string
+  readonly rows?: readonly { readonly object: KubeObject | null }[]
+}
+
+function addOwnerNames({ ownerNames }: Conversation, body: unknown): Conversation['ownerNames'] {
+  const { apiVersion, rows } = (body ?? {}) as TableBody
+  // A custom resource can also have a field named `rows`.
+  if (apiVersion !== 'meta.k8s.io/v1' || rows === undefined) return ownerNames
+  const names = new Map(Object.entries(ownerNames))
+  for (const { object } of rows.slice(-MAX_OWNER_NAMES)) {
+    if (object === null) continue
+    // Deleting the entry first keeps the most recent rows at the end.
+    names.delete(object.metadata.name)
+    const owner = getControllerOf(object)
+    if (owner !== undefined) names.set(object.metadata.name, owner.name)
+  }
+  return Object.fromEntries([...names].slice(-MAX_OWNER_NAMES))
 }
 
 /** kubectl receives lists as Tables, which have `rows` instead of `items`. */

@@ -5,13 +5,8 @@ export interface OutputRow {
   /** The zero-based line index in the output. */
   readonly line: number
   readonly name: string
-  /** The ReplicaSet's name, if `name` looks like the name of a Deployment's Pod. */
-  readonly ownerName: string | undefined
   readonly status: string
 }
-
-/** Matches `deployment-templateHash-suffix`, and captures the part before the suffix. */
-const DEPLOYMENT_POD_NAME = /^(.+-[a-z0-9]{8,10})-[a-z0-9]{5}$/
 
 /** Returns the rows below the header, or an empty array if the text contains no table. */
 export function parseOutputRows(text: string): readonly OutputRow[] {
@@ -22,7 +17,6 @@ export function parseOutputRows(text: string): readonly OutputRow[] {
   return lines.flatMap((cells, line) => {
     const [name = ''] = cells
     if (line <= headerIndex || name === '') return []
-    const ownerName = DEPLOYMENT_POD_NAME.exec(name)?.[1]
-    return [{ line, name, ownerName, status: cells[statusColumn] ?? '' }]
+    return [{ line, name, status: cells[statusColumn] ?? '' }]
   })
 }

@@ -135,7 +135,8 @@ function TerminalWindow({ conversation, commandView, rows, isNewPod, isBehind }:
   const subjectClass = useSubjectClass()
   const { isNarrow } = useFigureViewport()
   const { requestTimes } = useRecentActivity(conversation)
-  const { command, isWatching, objectCount } = conversation
+  const { command, isWatching, objectCount, ownerNames } = conversation
+  const nameWidth = NAME_WIDTH[isNarrow ? 'narrow' : 'wide']
   return (
     <div
       className={classNames('window', subjectClass('terminal', isWatching ? 'watching' : 'polling'))}
@@ -148,9 +149,9 @@ function TerminalWindow({ conversation, commandView, rows, isNewPod, isBehind }:
         </code>
       </p>
       <div className="window-rows">
-        {rows.slice(-MAX_ROWS).map(({ line, name, ownerName, status }) => (
+        {rows.slice(-MAX_ROWS).map(({ line, name, status }) => (
           <p key={line} data-new={isNewPod(name)} title={name}>
-            <PodName name={name} ownerName={ownerName} width={NAME_WIDTH[isNarrow ? 'narrow' : 'wide']} />
+            <PodName name={name} ownerName={ownerNames[name]} width={nameWidth} />
             <span>{status}</span>
           </p>
         ))}
