@@ -19,6 +19,7 @@ test('reports a Service’s endpoints and the machines with stale rules', async 
     endpointPods: before?.endpointPods,
     routedPods: before?.endpointPods,
     staleRules: {},
+    deletedPodOwners: {},
     nodeNames: expect.any(Object),
     addresses: Object.fromEntries(
       before?.endpointPods.map((pod) => [pod, expect.stringMatching(/^10[.]244[.]/)]) ?? [],
@@ -32,6 +33,7 @@ test('reports a Service’s endpoints and the machines with stale rules', async 
   expect(after?.endpointPods).toHaveLength(1)
   expect(after?.staleRules).toEqual({ 'node-3': before?.endpointPods })
   for (const pod of before?.endpointPods ?? []) expect(after?.nodeNames[pod]).toMatch(/^node-\d$/)
+  expect(Object.values(after?.deletedPodOwners ?? {})).toEqual([expect.stringMatching(/^web-[^-]+$/)])
   page.type('kubectl delete service web')
   expect(services()).not.toHaveProperty('default/web')
 })

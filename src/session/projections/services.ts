@@ -2,7 +2,8 @@
 // two differ until kube-proxy has synced.
 
 import { SERVICE_NAME_LABEL } from '../../cluster/api/labels.ts'
-import type { EndpointSlice, Service } from '../../cluster/api/objects.ts'
+import type { EndpointSlice, Pod, Service } from '../../cluster/api/objects.ts'
+import { getControllerOf } from '../../cluster/api/owner-references.ts'
 import type { RecordedEvent, TraceEvent } from '../../simulator/trace.ts'
 import { isMessage } from '../../simulator/trace.ts'
 import { parseRegistryKey } from './facts.ts'
@@ -34,6 +35,8 @@ export interface ServiceView {
   readonly addresses: Readonly<Record<string, string>>
   /** The node of each Pod in `addresses`. It comes from the EndpointSlice, so it outlives the Pod. */
   readonly nodeNames: Readonly<Record<string, string>>
+  /** The controller's name for each recently deleted Pod in `addresses` that had one. */
+  readonly deletedPodOwners: Readonly<Record<string, string>>
 }
 
 /** Keyed by `namespace/name`. */
@@ -60,6 +63,8 @@ export interface ServicesState {
   readonly hadEndpoints: Readonly<Record<string, true>>
   /** The addresses of the Pods most recently removed from a slice. */
   readonly oldAddresses: PodAddresses
+  /** The controller's name for the most recently deleted Pods that were endpoints. */
+  readonly deletedPodOwners: Readonly<Record<string, string>>
   /**
    * Keyed by machine, then by Service. The Linux kernel keeps the rules while kube-proxy is down, but loses
    * them on a power failure.
@@ -68,7 +73,15 @@ export interface ServicesState {
 }
 
 export const servicesView: View<ServicesState, ServiceViews> = {
-  initial: { types: {}, clusterIPs: {}, slices: {}, rules: {}, oldAddresses: {}, hadEndpoints: {} },
+  initial: {
+    types: {},
+    clusterIPs: {},
+    slices: {},
+    rules: {},
+    oldAddresses: {},
+    deletedPodOwners: {},
+    hadEndpoints: {},
+  },
   reduce: reduceServices,
   show: buildServiceViews,
 }
@@ -108,6 +121,8 @@ function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'sto
       clusterIPs: { ...state.clusterIPs, [key]: clusterIP },
     }
   }
+  if (resource === 'pods' && event.op === 'delete')
+    return recordDeletedPod(state, key, event.previous as Pod | null)
   if (resource !== 'endpointslices') return state
   const slices =
     event.op === 'put' ? { ...state.slices, [key]: parseSlice(event.object) } : omitKey(state.slices, key)
@@ -119,6 +134,16 @@ function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'sto
     oldAddresses: updateOldAddresses(state, state.slices[key], slices[key]),
     ...(isFirstEndpoint && { hadEndpoints: { ...state.hadEndpoints, [service]: true } }),
   }
+}
+
+function recordDeletedPod(state: ServicesState, key: string, pod: Pod | null): ServicesState {
+  const owner = pod === null ? undefined : getControllerOf(pod)
+  if (owner === undefined || state.deletedPodOwners[key] === owner.name) return state
+  const wasEndpoint =
+    key in state.oldAddresses || Object.values(state.slices).some(({ addresses }) => key in addresses)
+  if (!wasEndpoint) return state
+  const recentOwners = Object.entries(state.deletedPodOwners).slice(1 - MAX_OLD_ADDRESSES)
+  return { ...state, deletedPodOwners: { ...Object.fromEntries(recentOwners), [key]: owner.name } }
 }
 
 function updateOldAddresses(
@@ -200,6 +225,8 @@ export function buildServiceViews(state: ServicesState): ServiceViews {
           slice.service === key ? Object.entries(slice.addresses) : [],
         ),
       ]
+      const ipByPod = Object.fromEntries(addresses.map(([pod, { ip }]) => [pod, ip]))
+      const owners = Object.entries(state.deletedPodOwners).filter(([pod]) => pod in ipByPod)
       return [
         key,
         {
@@ -208,8 +235,9 @@ export function buildServiceViews(state: ServicesState): ServiceViews {
           endpointPods,
           routedPods: [...routedPods].sort(),
           staleRules,
-          addresses: Object.fromEntries(addresses.map(([pod, { ip }]) => [pod, ip])),
+          addresses: ipByPod,
           nodeNames: Object.fromEntries(addresses.map(([pod, { nodeName }]) => [pod, nodeName])),
+          deletedPodOwners: Object.fromEntries(owners),
         },
       ]
     }),

@@ -138,6 +138,7 @@ function ListNodes({ service, entryNode, staleEndpoints, wireCount }: ListNodesP
           <Pods
             pods={pods.filter(({ node }) => node === host)}
             staleEndpoints={staleEndpoints.filter(({ node }) => node === host)}
+            deletedPodOwners={service.deletedPodOwners}
           />
           <EndpointList
             host={host}
@@ -197,9 +198,11 @@ function EndpointSliceBand({
 function Pods({
   pods,
   staleEndpoints,
+  deletedPodOwners,
 }: {
   readonly pods: readonly PodView[]
   readonly staleEndpoints: readonly Endpoint[]
+  readonly deletedPodOwners: ServiceView['deletedPodOwners']
 }) {
   const texts = useTexts().diagram
   return (
@@ -217,7 +220,7 @@ function Pods({
               <PodCardContent
                 {...card}
                 name={nameOf(pod)}
-                ownerName={nameOf(pod).replace(/-[^-]+$/, '')}
+                ownerName={deletedPodOwners[pod]}
                 status={texts.deleted}
               />
             </PodShape>
