@@ -323,6 +323,8 @@ export interface FaultView {
   readonly id: string
   readonly fault: string
   readonly target: string
+  /** The hosts that the target names, directly or through a process. Omitted if there are none. */
+  readonly targetHosts?: readonly string[]
   readonly since: number
   /** The time at which the fault ends, or null if it lasts until the user heals it. */
   readonly until: number | null

@@ -263,7 +263,7 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
       const faults =
         event.step === 'healed'
           ? diagram.faults.remove(event.id)
-          : diagram.faults.put(event.id, toFaultView(event))
+          : diagram.faults.put(event.id, toFaultView(diagram, event))
       return trackLeaderPartition(withTable(diagram, 'faults', faults), event)
     }
     default:
@@ -271,14 +271,14 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
   }
 }
 
-function toFaultView({
-  id,
-  fault,
-  target,
-  at,
-  until,
-}: RecordedEvent & { readonly type: 'fault' }): FaultView {
-  const view = { id, fault, target, since: at, until }
+function toFaultView(
+  { hosts, processes }: DiagramTables,
+  { id, fault, target, at, until }: RecordedEvent & { readonly type: 'fault' },
+): FaultView {
+  const targetHosts = target
+    .split(/[~,]/)
+    .flatMap((name) => hosts.get(name)?.name ?? processes.get(name)?.host ?? [])
+  const view = { id, fault, target, since: at, until, ...(targetHosts.length > 0 && { targetHosts }) }
   if (fault !== 'partition') return view
   // The target has the form `a,b~c,d`, and `a~*` means the same as `a`.
   const sides = target.split('~').filter((side) => side !== '*')

@@ -4,7 +4,6 @@
 
 import { useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import type { FaultView } from '../../../../session/protocol/views.ts'
 import { useView } from '../../../store/view.ts'
 import type { FleetLayout } from './fleet-layout.ts'
 import { getTileBox } from './fleet-layout.ts'
@@ -12,18 +11,11 @@ import { getTileBox } from './fleet-layout.ts'
 /** More markers than this wouldn't be useful to the user. */
 const MAX_MARKERS = 500
 
-/**
- * Returns the hosts in a fault's target, in which `~` separates the sides of a partition and `,` the items of
- * a side. A process ID starts with the name of its node.
- */
-export const listFaultHosts = ({ target }: FaultView): readonly string[] =>
-  target.split(/[~,]/).map((name) => name.split('/')[0] ?? '')
-
 export function FleetFaults({ fleet }: { readonly fleet: FleetLayout }) {
   const indexByHost = useMemo(() => new Map(fleet.hosts.map((host, index) => [host, index])), [fleet])
   const faultyHosts = useView(
     useShallow(({ diagram }) =>
-      [...new Set(Object.values(diagram.faults).flatMap(listFaultHosts))]
+      [...new Set(Object.values(diagram.faults).flatMap(({ targetHosts }) => targetHosts ?? []))]
         .filter((host) => indexByHost.has(host))
         .slice(0, MAX_MARKERS),
     ),
