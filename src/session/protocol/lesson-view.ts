@@ -86,6 +86,8 @@ export interface AnimationHop {
   readonly routes: readonly {
     readonly from: string
     readonly to: string
+    readonly sender: HopEndpoint
+    readonly receiver: HopEndpoint
     readonly seq: number
     readonly command?: number
     readonly watchEvent?: MessageLabel
@@ -105,6 +107,15 @@ export interface AnimationHop {
   readonly lost: boolean
   /** The scheduler's choice of a node. */
   readonly decision: DecisionView | null
+}
+
+/** What one end of a route is. All fields are omitted for clients and the rest of the control plane. */
+export interface HopEndpoint {
+  readonly isApiserver?: true
+  /** For a Pod: `namespace/name`. */
+  readonly pod?: string
+  /** For a node or one of its processes: the node's name. */
+  readonly node?: string
 }
 
 export interface StepAnimation {

@@ -147,6 +147,11 @@ test('a step in the Architecture view shows each watch event that its command ca
   )
   expect(sentEvents).toContain('ADDED Pod for kube-scheduler-1')
   expect(new Set(animatedEvents)).toEqual(sentEvents)
+  const toKubelet = animation.hops
+    .flatMap(({ routes }) => routes)
+    .find(({ to, watchEvent }) => watchEvent !== undefined && to.endsWith('/kubelet'))
+  expect(toKubelet?.sender).toEqual({ isApiserver: true })
+  expect(toKubelet?.receiver.node).toMatch(/^node-/)
 })
 
 describe('a lesson never stalls silently', () => {

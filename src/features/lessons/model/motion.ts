@@ -3,11 +3,13 @@
 // seconds, or at most 3 if an earlier lesson covered it. A step that shows all consequences of its commands
 // can take longer.
 
+import { parseMachineName } from '../../../cluster/api/machine-names.ts'
 import { isRequest } from '../../../cluster/api/messages.ts'
 import type { TrafficRequest, TrafficResponse } from '../../../cluster/network/traffic.ts'
 import type { Recording } from '../../../session/history/recording.ts'
+import { processKind } from '../../../session/projections/facts.ts'
 import { getWaitLabel } from '../../../session/projections/hop-labels.ts'
-import type { AnimationHop, StepAnimation } from '../../../session/protocol/lesson-view.ts'
+import type { AnimationHop, HopEndpoint, StepAnimation } from '../../../session/protocol/lesson-view.ts'
 import { toDecisionView } from '../../../session/readers/inspector/decisions.ts'
 import { watchLabel } from '../../../session/readers/walkthroughs/trace/messages.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
@@ -192,7 +194,8 @@ function buildHop(
       : [actorOf(event), isProbe(event) ? `pods/${event.pod}` : actorOf(event)]
     if (routes.has(`${from} ${to}`)) continue
     const commandInfo = from === 'kubectl' || to === 'kubectl' ? findOriginatingCommand(recording, event) : {}
-    routes.set(`${from} ${to}`, { from, to, seq: event.seq, ...commandInfo, ...getWatchInfo(event) })
+    const route = { ...buildRoute(from, to, event.seq), ...commandInfo, ...getWatchInfo(event) }
+    routes.set(`${from} ${to}`, route)
   }
   const [first] = events
   const classifyHop = (): AnimationHop['kind'] => {
@@ -210,6 +213,18 @@ function buildHop(
     decision:
       first?.type === 'schedule' && 'decision' in first ? toDecisionView(first as ScheduleEvent) : null,
   }
+}
+
+export function buildRoute(from: string, to: string, seq: number): AnimationHop['routes'][number] {
+  return { from, to, sender: describeEndpoint(from), receiver: describeEndpoint(to), seq }
+}
+
+/** @param id a process, a host, or `pods/namespace/name`. The ID of a node's process starts with `node/`. */
+function describeEndpoint(id: string): HopEndpoint {
+  if (id.startsWith('pods/')) return { pod: id.slice('pods/'.length) }
+  if (id.includes('/')) return { node: id.slice(0, id.indexOf('/')) }
+  if (processKind(id) === 'kube-apiserver') return { isApiserver: true }
+  return parseMachineName(id)?.role === 'node' ? { node: id } : {}
 }
 
 function getWatchInfo(event: TraceEvent): Pick<AnimationHop['routes'][number], 'watchEvent' | 'opensWatch'> {

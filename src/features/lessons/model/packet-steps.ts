@@ -7,6 +7,7 @@ import type { HopRef, PacketStop } from '../../../session/protocol/packet-view.t
 import type { TimeRange } from './hops.ts'
 import type { LessonStep } from './lesson-steps.ts'
 import type { MotionTimeline } from './motion.ts'
+import { buildRoute } from './motion.ts'
 
 const WITHIN_MACHINE_MILLIS = 2_000
 const BETWEEN_MACHINES_MILLIS = 3_000
@@ -39,7 +40,7 @@ export function buildPacketAnimation(
   const machine = traversalOf(recording.find(seq))?.machine
   const millis = stop.from?.seq === seq ? WITHIN_MACHINE_MILLIS : BETWEEN_MACHINES_MILLIS
   const label = { en: 'Follow the packet', 'zh-CN': '跟踪数据包' }
-  const routes = machine === undefined ? [] : [{ from: machine.name, to: machine.name, seq }]
+  const routes = machine === undefined ? [] : [buildRoute(machine.name, machine.name, seq)]
   return {
     motion: {
       millis,

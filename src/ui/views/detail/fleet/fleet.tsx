@@ -127,7 +127,7 @@ function Anchors({ fleet }: { readonly fleet: FleetLayout }) {
   const hasServiceLine = useView((view) => findPrimaryService(view) !== null)
   const { x: left, y: top, width, height } = fleet.rect
   const hosts = new Set(
-    hops?.flatMap(({ routes }) => routes.flatMap(({ from, to }) => [from, to].map((id) => id.split('/')[0]))),
+    hops?.flatMap(({ routes }) => routes.flatMap(({ sender, receiver }) => [sender.node, receiver.node])),
   )
   const tiles = fleet.hosts.flatMap((host, index) =>
     hosts.has(host) || subjectClass('node', host) ? [[host, getTileBox(fleet, index)] as const] : [],

@@ -68,10 +68,11 @@ interface Props {
 /**
  * Routes a request along its Service's wires: to the point where a Pod is chosen, on to that Pod, or back.
  */
-function trafficRoute({ traffic }: Props, { from, to }: AnimationHop['routes'][number]): readonly Point[] {
+function trafficRoute({ traffic }: Props, message: AnimationHop['routes'][number]): readonly Point[] {
+  const { from, to, sender, receiver } = message
   if (traffic === null || from === to) return []
-  const pod = [from, to].find((id) => id.startsWith('pods/'))?.slice('pods/'.length)
-  const isResponse = to === 'clients' || from.startsWith('pods/')
+  const pod = sender.pod ?? receiver.pod
+  const isResponse = to === 'clients' || sender.pod !== undefined
   const orient = (route: readonly Point[]) => (isResponse ? route.toReversed() : route)
   const routeFromClients = getRouteToPod(traffic, pod)
   if (pod === undefined) {
@@ -152,7 +153,7 @@ function CurrentHop({
   const activeBoxes = new Set(
     dots.length > 0 || hop.kind === 'wait'
       ? []
-      : hop.routes.slice(0, MAX_ROUTES).flatMap((route) => findEndpointBox(boxes, route.to, route) ?? []),
+      : hop.routes.slice(0, MAX_ROUTES).flatMap((route) => findEndpointBox(boxes, route, 'receiver') ?? []),
   )
   const diagramBox = boxes.get(DIAGRAM_ANCHOR)
   if (diagramBox === undefined) return null

@@ -8,7 +8,6 @@ import { compareNatural } from '../../../i18n/natural-order.ts'
 import { memoizeLast } from '../../../store/memoize-last.ts'
 import type { View } from '../../../store/view.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
-import { isNodeProcess } from './routes.ts'
 
 const MAX_BUSY_NODES = 2
 const NO_NAMES: readonly string[] = []
@@ -72,7 +71,7 @@ export const useVisibleProcesses = (): readonly string[] =>
         .filter(({ kind }) => kind !== 'traffic')
         .flatMap(({ routes }) => routes)
         // A node's process isn't shown merely for a local action.
-        .filter(({ from, to }) => from !== to || !isNodeProcess(from))
+        .filter(({ from, to, sender }) => from !== to || sender.node === undefined)
         .flatMap(({ from, to }) => [from, to])
         .filter((id) => lesson?.phase === 'moving' || id === 'kubectl')
       const visibleIds = new Set([...(lesson === null ? [] : selectStepFocus(view)), ...participants])

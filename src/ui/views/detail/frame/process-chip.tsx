@@ -10,7 +10,6 @@ import { useMotion } from '../../../store/motion-clock.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import type { View } from '../../../store/view.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
-import { isNodeProcess } from './routes.ts'
 
 type TextsByKind = Readonly<Record<string, string | undefined>>
 
@@ -26,7 +25,8 @@ export function ProcessChip({ id, isLarge = false }: { readonly id: string; read
     useCallback(
       (millis: number, view: View) =>
         getActiveLesson(view)?.animation.hops.findLast(
-          ({ kind, to, routes }) => kind === 'work' && to <= millis && routes[0]?.from === id,
+          ({ kind, to, routes: [route] }) =>
+            kind === 'work' && to <= millis && route?.from === id && route.sender.node === undefined,
         )?.label,
       [id],
     ),
@@ -57,7 +57,7 @@ export function ProcessChip({ id, isLarge = false }: { readonly id: string; read
       <b>{kind === 'etcd' ? id : (shortNames[kind] ?? kind)}</b>
       {isStopped ? <em>{state}</em> : null}
       {isLarge && !isStopped ? <small>{description}</small> : null}
-      {latestAction === undefined || isNodeProcess(id) || isStopped ? null : (
+      {latestAction === undefined || isStopped ? null : (
         <em className="process-chip-action">{translate(latestAction)}</em>
       )}
     </DiagramItem>

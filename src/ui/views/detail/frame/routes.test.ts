@@ -2,6 +2,7 @@
 // the top, and the hub is its title, which represents kube-apiserver.
 
 import { expect, test } from 'vitest'
+import type { HopEndpoint } from '../../../../session/protocol/views.ts'
 import { NODES_ANCHOR, nodeAnchor } from '../../../drawing/service-requests/branches.ts'
 import { APISERVER_ANCHOR, BAND_ANCHOR, routeMessage, terminalAnchor } from './routes.ts'
 
@@ -17,6 +18,19 @@ const boxes = new Map([
 ])
 const SERVER = 'kube-apiserver-1'
 
+function describeEndpoint(id: string): HopEndpoint {
+  if (id === SERVER) return { isApiserver: true }
+  return id === 'kubectl' ? {} : { node: id.split('/')[0]! }
+}
+
+const message = (from: string, to: string) => ({
+  from,
+  to,
+  sender: describeEndpoint(from),
+  receiver: describeEndpoint(to),
+  seq: 1,
+})
+
 test.each([
   ['a message within the band passes below the chips', 'kubectl', SERVER, '220,35 220,40 60,40 60,35'],
   ['a message to a node process runs straight down from the band', SERVER, 'node-1/kubelet', '150,40 150,80'],
@@ -30,14 +44,14 @@ test.each([
   ],
 ])('%s', (_name, from, to, route) => {
   expect(
-    routeMessage(boxes, { from, to, seq: 1 })
+    routeMessage(boxes, message(from, to))
       .map(({ x, y }) => `${x},${y}`)
       .join(' '),
   ).toBe(route)
 })
 
 test('a response goes to the terminal that sent the request', () => {
-  expect(routeMessage(boxes, { from: SERVER, to: 'kubectl', seq: 1, command: 7 }).at(-1)).toEqual({
+  expect(routeMessage(boxes, { ...message(SERVER, 'kubectl'), command: 7 }).at(-1)).toEqual({
     x: 550,
     y: 100,
   })

@@ -2,7 +2,7 @@
 // An endpoint that isn't drawn falls back to its container: a node process to its node, and a control plane
 // component to the control plane bar (the band). These functions are pure.
 
-import type { AnimationHop } from '../../../../session/protocol/views.ts'
+import type { AnimationHop, HopEndpoint } from '../../../../session/protocol/views.ts'
 import { NODES_ANCHOR, nodeAnchor, podSlotAnchor } from '../../../drawing/service-requests/branches.ts'
 import type { Box, Point } from '../../../drawing/shapes/geometry.ts'
 import { bottom, boxesOverlap, center, connectBoxes, right } from '../../../drawing/shapes/geometry.ts'
@@ -22,26 +22,23 @@ export const tileAnchor = (host: string): string => `tile ${host}`
 /** The terminal in which the command with this `seq` runs. */
 export const terminalAnchor = (command: number): string => `window ${command}`
 
-type MessageOrigin = Pick<AnimationHop['routes'][number], 'command'>
-
-const isApiserver = (id: string): boolean => id.startsWith('kube-apiserver')
-
-/** The ID of a process on a node has the form `node/kind`. */
-export const isNodeProcess = (id: string): boolean => id.includes('/')
+type Route = AnimationHop['routes'][number]
+type RouteEnd = 'sender' | 'receiver'
 
 /** Returns the anchors that can represent an endpoint, the most specific first. */
-function listAnchors(id: string, { command }: MessageOrigin): readonly string[] {
-  if (isApiserver(id)) return [APISERVER_ANCHOR]
-  if (id.startsWith('pods/')) return [podSlotAnchor(id.slice('pods/'.length)), NODES_ANCHOR]
-  const [host = ''] = id.split('/')
-  const terminal = id === 'kubectl' && command !== undefined ? [terminalAnchor(command)] : []
-  const fallback = isNodeProcess(id) || id.startsWith('node') ? NODES_ANCHOR : APISERVER_ANCHOR
+function listAnchors(route: Route, end: RouteEnd): readonly string[] {
+  const { isApiserver, pod, node } = route[end]
+  if (isApiserver) return [APISERVER_ANCHOR]
+  if (pod !== undefined) return [podSlotAnchor(pod), NODES_ANCHOR]
+  const id = end === 'sender' ? route.from : route.to
+  const host = node ?? id
+  const terminal = id === 'kubectl' && route.command !== undefined ? [terminalAnchor(route.command)] : []
+  const fallback = node === undefined ? APISERVER_ANCHOR : NODES_ANCHOR
   return [...terminal, `process ${id}`, `member ${id}`, nodeAnchor(host), tileAnchor(host), fallback]
 }
 
-/** @param id a process, a host, or `pods/namespace/name` */
-export const findEndpointBox = (boxes: Boxes, id: string, origin: MessageOrigin): Box | undefined =>
-  listAnchors(id, origin)
+export const findEndpointBox = (boxes: Boxes, route: Route, end: RouteEnd): Box | undefined =>
+  listAnchors(route, end)
     .map((anchor) => boxes.get(anchor))
     .find((box) => box !== undefined)
 
@@ -52,14 +49,14 @@ export const findEndpointBox = (boxes: Boxes, id: string, origin: MessageOrigin)
 const DETOUR_OFFSET = { inBand: 5, default: 14 }
 
 /** Returns an empty route if the two endpoints overlap or either has no shape. */
-export function routeMessage(boxes: Boxes, message: AnimationHop['routes'][number]): readonly Point[] {
+export function routeMessage(boxes: Boxes, message: Route): readonly Point[] {
   const band = boxes.get(BAND_ANCHOR)
-  const senderBox = findEndpointBox(boxes, message.from, message)
-  const receiverBox = findEndpointBox(boxes, message.to, message)
+  const senderBox = findEndpointBox(boxes, message, 'sender')
+  const receiverBox = findEndpointBox(boxes, message, 'receiver')
   if (senderBox === undefined || receiverBox === undefined || boxesOverlap(senderBox, receiverBox)) return []
   const link = boxes.get(USER_LINK_ANCHOR)
   const user = boxes.get('process kubectl')
-  const involvesApiserver = isApiserver(message.from) || isApiserver(message.to)
+  const involvesApiserver = message.sender.isApiserver || message.receiver.isApiserver
   const involvesUser = senderBox === user || receiverBox === user
   if (link !== undefined && involvesApiserver && involvesUser) {
     const points = [
@@ -71,10 +68,10 @@ export function routeMessage(boxes: Boxes, message: AnimationHop['routes'][numbe
   }
   // The whole band represents kube-apiserver, so a message from outside ends at the band's edge instead of
   // its title.
-  const widenToBand = (id: string, box: Box, peerBox: Box): Box =>
-    isApiserver(id) && band !== undefined && !boxesOverlap(band, peerBox) ? band : box
-  const from = widenToBand(message.from, senderBox, receiverBox)
-  const to = widenToBand(message.to, receiverBox, senderBox)
+  const widenToBand = ({ isApiserver }: HopEndpoint, box: Box, peerBox: Box): Box =>
+    isApiserver && band !== undefined && !boxesOverlap(band, peerBox) ? band : box
+  const from = widenToBand(message.sender, senderBox, receiverBox)
+  const to = widenToBand(message.receiver, receiverBox, senderBox)
   const areStacked = from.y >= bottom(to) - 1 || to.y >= bottom(from) - 1
   if (areStacked) return connectBoxes(from, to)
   const isInBand = band !== undefined && boxesOverlap(band, from)
