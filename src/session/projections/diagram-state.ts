@@ -328,6 +328,8 @@ export interface FaultView {
   readonly since: number
   /** The time at which the fault ends, or null if it lasts until the user heals it. */
   readonly until: number | null
+  /** The names on each side of a `target` such as `a,b~c`. `*` stands for all other hosts. */
+  readonly sides: readonly (readonly string[])[]
   /** For a partition, the names on each side. A single side is cut off from all other hosts. */
   readonly partitionSides?: readonly (readonly string[])[]
 }

@@ -275,14 +275,12 @@ function toFaultView(
   { hosts, processes }: DiagramTables,
   { id, fault, target, at, until }: RecordedEvent & { readonly type: 'fault' },
 ): FaultView {
-  const targetHosts = target
-    .split(/[~,]/)
-    .flatMap((name) => hosts.get(name)?.name ?? processes.get(name)?.host ?? [])
-  const view = { id, fault, target, since: at, until, ...(targetHosts.length > 0 && { targetHosts }) }
+  const sides = target.split('~').map((side) => side.split(','))
+  const targetHosts = sides.flat().flatMap((name) => hosts.get(name)?.name ?? processes.get(name)?.host ?? [])
+  const view = { id, fault, target, sides, since: at, until, ...(targetHosts.length > 0 && { targetHosts }) }
   if (fault !== 'partition') return view
-  // The target has the form `a,b~c,d`, and `a~*` means the same as `a`.
-  const sides = target.split('~').filter((side) => side !== '*')
-  return { ...view, partitionSides: sides.map((side) => side.split(',')) }
+  // `a~*` means the same as `a`.
+  return { ...view, partitionSides: sides.filter((side) => side.some((name) => name !== '*')) }
 }
 
 function addMachine(diagram: DiagramTables, { node, processes }: AddNodeCommand): DiagramTables {

@@ -1,17 +1,15 @@
 // Matches the target of a network fault against the link between two processes.
 
-/** Splits a target such as `a,b~c` into the groups on either side of the `~`. */
-export const parseSides = (target: string): readonly (readonly string[])[] =>
-  target.split('~').map((side) => side.split(','))
+import type { FaultView } from '../protocol/views.ts'
 
 /** Returns true if the two ends of a link are on opposite sides of the fault. */
 export function affectsLink(
-  { fault, target }: { readonly fault: string; readonly target: string },
+  { fault, sides }: Pick<FaultView, 'fault' | 'sides'>,
   from: string,
   to: string,
   findHost: (id: string) => string | undefined,
 ): boolean {
-  const [left = [], right = []] = parseSides(target)
+  const [left = [], right = []] = sides
   const isOnSide = (side: readonly string[], id: string): boolean =>
     side.includes('*') || side.includes(id) || side.includes(findHost(id) ?? id)
   // A partition with only one side isolates that side from everything else.

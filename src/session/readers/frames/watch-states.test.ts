@@ -31,3 +31,14 @@ test('a large cluster reports only the control plane and the nodes in focus', as
   expect(states).toMatchObject({ 'kube-apiserver-1': 'open', 'node-2/kubelet': 'open' })
   expect(states['node-1/kubelet']).toBeUndefined()
 })
+
+test('the target `a~*` partitions a host from all others', async () => {
+  const { backend } = await TestBackend.open({ scenario: 'lab', nodes: 2 })
+  const { session } = backend
+  session.fault({ fault: 'partition', target: 'node-1~*' })
+  session.goTo(session.cursor + 1_000)
+  expect(session.branch.diagram.at(session.length).faults.values()).toMatchObject([
+    { sides: [['node-1'], ['*']], partitionSides: [['node-1']] },
+  ])
+  expect(backend.frame()?.watchStates).toMatchObject({ 'node-1/kubelet': 'broken', 'node-2/kubelet': 'open' })
+})

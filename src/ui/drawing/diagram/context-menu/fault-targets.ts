@@ -2,7 +2,7 @@
 
 import type { FaultEntry } from '../../../../session/protocol/calls.ts'
 import type { DiagramState, FaultView, Subject } from '../../../../session/protocol/views.ts'
-import { affectsLink, parseSides } from '../../../../session/shared/link-faults.ts'
+import { affectsLink } from '../../../../session/shared/link-faults.ts'
 
 export interface SubjectTarget {
   readonly kinds: readonly FaultEntry['targets'][number][]
@@ -63,7 +63,7 @@ function getHostTargets(diagram: DiagramState, id: string): readonly SubjectTarg
 const affectsTarget = (fault: FaultView, target: string): boolean =>
   fault.target === target ||
   (fault.target.startsWith(`${target}/`) && target.includes('/')) ||
-  parseSides(fault.target).some((side) => side.includes(target))
+  fault.sides.some((side) => side.includes(target))
 
 /**
  * Returns the faults that target the item directly. A host fault is shown on the host, or on the etcd member

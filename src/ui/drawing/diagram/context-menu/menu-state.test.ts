@@ -59,7 +59,7 @@ test('the K key powers off a node and kills the process of an etcd member', () =
 })
 
 test('an active fault can be healed but not injected again', () => {
-  const fault = { id: 'f1', fault: 'host-down', target: 'node-1', since: 0, until: null }
+  const fault = { id: 'f1', fault: 'host-down', target: 'node-1', sides: [['node-1']], since: 0, until: null }
   const faultyDiagram: DiagramState = { ...diagram, faults: { f1: fault } }
   const subject = { kind: 'host', name: 'node-1' } as const
   expect(findHealableFaults(subject, faultyDiagram)).toEqual([fault])
@@ -68,7 +68,7 @@ test('an active fault can be healed but not injected again', () => {
 })
 
 test('finds a link fault regardless of the direction of the link', () => {
-  const fault = { id: 'f1', fault: 'link-cut', target: 'a~b', since: 0, until: null }
+  const fault = { id: 'f1', fault: 'link-cut', target: 'a~b', sides: [['a'], ['b']], since: 0, until: null }
   expect(
     findHealableFaults({ kind: 'link', from: 'b', to: 'a' }, { ...diagram, faults: { f1: fault } }),
   ).toEqual([fault])
@@ -85,7 +85,8 @@ test.each([
   ['default/web-2', { kind: 'pod', uid: 'u' } as const, false],
 ])('a fault on %s affects %j: %s', (target, subject, isAffected) => {
   const pod = { uid: 'u', namespace: 'default', name: 'web' } as DiagramState['pods'][string]
-  const faults = { f1: { id: 'f1', fault: 'x', target, since: 0, until: null } }
+  const sides = target.split('~').map((side) => side.split(','))
+  const faults = { f1: { id: 'f1', fault: 'x', target, sides, since: 0, until: null } }
   expect(findDirectFaults(subject, { ...diagram, faults, pods: { u: pod } })).toHaveLength(isAffected ? 1 : 0)
 })
 

@@ -94,7 +94,14 @@ test('offers to stop requests to a Service that is receiving them', () => {
 })
 
 test('suggests no actions for a powered-off node', () => {
-  const fault = { id: 'fault-1', fault: 'host-down', target: 'node-1', since: 0, until: null }
+  const fault = {
+    id: 'fault-1',
+    fault: 'host-down',
+    target: 'node-1',
+    sides: [['node-1']],
+    since: 0,
+    until: null,
+  }
   const poweredOff = {
     ...diagram,
     hosts: { 'node-1': { name: 'node-1', role: 'node', up: false } },
