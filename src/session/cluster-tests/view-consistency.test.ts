@@ -107,6 +107,7 @@ test('the schedulability of a node reflects its taints and cordon state', async 
   expect(getSchedulability()).toBe('any')
   page.type('taint node node-1 gpu=yes:NoSchedule')
   expect(getSchedulability()).toBe('tolerant')
+  expect(page.diagram.nodes.get('node-1')?.taints).toContainEqual({ label: 'gpu=yes', effect: 'NoSchedule' })
   page.type('cordon node-1')
   expect(getSchedulability()).toBe('none')
 })

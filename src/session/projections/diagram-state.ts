@@ -62,8 +62,8 @@ export interface NodeView {
   /** True if the node has not been Ready since it joined. */
   readonly isNew: boolean
   readonly unschedulable: boolean
-  /** `key:effect` or `key=value:effect`. */
-  readonly taints: readonly string[]
+  /** `label` is `key` or `key=value`. */
+  readonly taints: readonly { readonly label: string; readonly effect: string }[]
   readonly hasNoExecuteTaint: boolean
   readonly podCIDR: string | null
   /**

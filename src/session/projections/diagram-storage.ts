@@ -5,7 +5,6 @@ import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/obje
 import { getControllerOf } from '../../cluster/api/owner-references.ts'
 import { formatPodStatusCells } from '../../cluster/api/pod-cells.ts'
 import { podRequests, sumRequests } from '../../cluster/api/quota/pod-requests.ts'
-import { formatTaint } from '../../cluster/api/selectors/tolerations.ts'
 import { getKubeletPodUid } from '../../cluster/api/static-pods.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
@@ -232,7 +231,10 @@ function reduceNode(diagram: DiagramTables, event: StorageEvent, name: string): 
     isStale: isNodeStatusStale(diagram, name, ready),
     isNew: ready !== 'True' && (existing?.isNew ?? true),
     unschedulable: node.spec.unschedulable === true,
-    taints: (node.spec.taints ?? []).map(formatTaint),
+    taints: (node.spec.taints ?? []).map(({ key, value, effect }) => ({
+      label: value ? `${key}=${value}` : key,
+      effect,
+    })),
     hasNoExecuteTaint: (node.spec.taints ?? []).some(({ effect }) => effect === 'NoExecute'),
     acceptedPods: getAcceptedPods(node),
     podCIDR: node.spec.podCIDR ?? null,

@@ -55,6 +55,8 @@ export function nodeAccessibleName(
 export const useNodeAccessibleName = (host: string): string =>
   useNodeDescription(host)?.accessibleName ?? host
 
+const shortenTaint = (label: string): string => label.replace(/^node(?:-role)?\.kubernetes\.io\//, '')
+
 /** Returns null if the diagram has no host with this ID. */
 export function useNodeDescription(id: string): NodeDescription | null {
   const texts = useTexts().diagram
@@ -65,14 +67,14 @@ export function useNodeDescription(id: string): NodeDescription | null {
   const isInLesson = useView(({ lesson }) => lesson !== null)
   if (host === undefined) return null
   const ready = node === undefined ? null : texts.ready[node.ready]
-  const hardTaints = (node?.taints ?? []).filter((taint) => !taint.endsWith(':PreferNoSchedule'))
+  const hardTaints = (node?.taints ?? []).filter(({ effect }) => effect !== 'PreferNoSchedule')
   const softTaintNotes = hardTaints.length < (node?.taints.length ?? 0) ? [texts.preferNoSchedule] : []
   const isFull = node !== undefined && node.cpu.allocatable > 0 && node.cpu.requested >= node.cpu.allocatable
   const cpuFullNotes = isFull ? [texts.cpuFull] : []
-  const taints = hardTaints.map((taint) => taint.replace(/^node(?:-role)?\.kubernetes\.io\//, ''))
+  const taints = hardTaints.map(({ label, effect }) => `${shortenTaint(label)}:${effect}`)
   const cordonNotes = node?.unschedulable === true ? [texts.cordoned] : []
   // The `unschedulable` taint is dropped below, because it would duplicate the cordon note.
-  const taintKeys = taints.map((taint) => taint.slice(0, taint.lastIndexOf(':')))
+  const taintKeys = hardTaints.map(({ label }) => shortenTaint(label))
   const visibleTaintKeys = taintKeys.filter((key) => cordonNotes.length === 0 || key !== 'unschedulable')
   // A recovered node keeps its two `unreachable` taints for a few seconds, which would seem to contradict
   // "Ready". They are mentioned only in lessons, which explain them. Pods tolerate the NoExecute taint, so

@@ -63,7 +63,7 @@ function listClaims(backend: SessionBackend): readonly Claim[] {
   const cutoffSecond = now / 1_000_000 - RECENT_FAILURE_SECONDS
   const hasFailures = seconds.some(({ second, lost }) => lost > 0 && second > cutoffSecond)
   const isTainted = (name: string): boolean =>
-    diagram.nodes.get(name)?.taints.some((taint) => taint.endsWith('NoExecute')) === true
+    diagram.nodes.get(name)?.taints.some(({ effect }) => effect === 'NoExecute') === true
   const podsOn = (node: string) =>
     diagram.pods.values().filter((pod) => pod.node === node && pod.existsInApi && pod.namespace === 'default')
   return [

@@ -220,7 +220,7 @@ export function HostBody({ inspection: { host, processes, disk } }: BodyProps<'h
         </ApiValue>,
       ],
       [texts.schedulable, texts.schedulableValues[node.acceptedPods]],
-      [texts.taints, node.taints.length === 0 ? '–' : node.taints.join(', ')],
+      [texts.taints, node.taints.map(({ label, effect }) => `${label}:${effect}`).join(', ') || '–'],
       [texts.podCIDR, node.podCIDR ?? '–'],
       [texts.cpu, `${formatCpu(cpu.requested)} / ${formatCpu(cpu.allocatable)}`],
       [texts.memory, `${formatMemory(memory.requested)} / ${formatMemory(memory.allocatable)}`],
