@@ -49,6 +49,7 @@ function addDockerContainer(diagram: DiagramTables, { uid, pod, seq, at }: Runti
     deleting: false,
     ip: null,
     owner: null,
+    nameParts: null,
     requests: { cpu: 0, memory: 0 },
     reserved: { cpu: 0, memory: 0 },
     accepted: true,

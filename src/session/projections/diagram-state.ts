@@ -210,6 +210,11 @@ export interface PodView {
   readonly ip: string | null
   /** `kind/name` of its controller. */
   readonly owner: string | null
+  /**
+   * The workload's name and the generated suffix, if a ReplicaSet, DaemonSet or Job named the Pod. Neither
+   * includes a Deployment's template hash.
+   */
+  readonly nameParts: readonly [workload: string, suffix: string] | null
   /** The sum of the containers' requests, in millicores and bytes. */
   readonly requests: { readonly cpu: number; readonly memory: number }
   /** What the Pod currently reserves on its node, including init containers and overhead. */

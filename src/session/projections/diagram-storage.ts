@@ -130,6 +130,7 @@ export function removePodFromDiagram(diagram: DiagramTables, { uid, node }: PodV
 
 function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): PodFields {
   const owner = pod.metadata.ownerReferences?.find((reference) => reference.controller === true)
+  const ownerKey = owner === undefined ? null : `${owner.kind}/${owner.name}`
   const statuses = pod.status.containerStatuses ?? []
   const phase = pod.status.phase ?? 'Pending'
   const cells = formatPodStatusCells(pod, 0)
@@ -153,7 +154,8 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     ...(pod.spec.restartPolicy === 'Always' ? {} : { runsToCompletion: true }),
     deleting: pod.metadata.deletionTimestamp !== undefined,
     ip: pod.status.podIP ?? null,
-    owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
+    owner: ownerKey,
+    nameParts: existing?.owner === ownerKey ? existing.nameParts : splitGeneratedName(pod),
     requests: reuseIfEqual(sumRequests(pod.spec.containers), existing?.requests),
     // As in the scheduler, a Pod reserves its requests from its binding until it has finished.
     reserved:
@@ -180,6 +182,18 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     }),
     seq,
   }
+}
+
+const NAME_GENERATING_KINDS: ReadonlySet<string> = new Set(['ReplicaSet', 'DaemonSet', 'Job'])
+
+function splitGeneratedName(pod: Pod): PodView['nameParts'] {
+  const owner = getControllerOf(pod)
+  const { name, labels } = pod.metadata
+  if (owner === undefined || !NAME_GENERATING_KINDS.has(owner.kind)) return null
+  if (!name.startsWith(`${owner.name}-`)) return null
+  const hash = labels?.['pod-template-hash']
+  const hasHash = hash !== undefined && owner.name.endsWith(`-${hash}`)
+  return [hasHash ? owner.name.slice(0, -hash.length - 1) : owner.name, name.slice(owner.name.length + 1)]
 }
 
 export const NO_RUN_INTERVALS: RunIntervals = []

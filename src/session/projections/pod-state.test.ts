@@ -53,7 +53,10 @@ test('agrees with kubectl, and is not stale on a healthy node', async () => {
   })
   run('probed', '--image=nginx', { containers: [{ name: 'web', image: 'nginx', readinessProbe: probe }] })
   run('slow', '--image=busybox -- sleep 999')
+  page.type('kubectl create deployment my-shop --image=nginx')
   page.wait(40)
+  const replica = page.diagram.pods.values().find(({ name }) => name.startsWith('my-shop-'))!
+  expect(replica.nameParts).toEqual(['my-shop', replica.name.slice(-5)])
   page.type('kubectl delete pod slow --wait=false')
   expect(describePod('web')).toBe('1/1 Running: running')
   expect(describePod('nowhere')).toBe('0/1 Pending: pending')

@@ -33,6 +33,7 @@ export const podView = (name: string, fields: Partial<PodView> = {}): PodView =>
   deleting: false,
   ip: '10.244.0.2',
   owner: null,
+  nameParts: null,
   requests: { cpu: 100, memory: 0 },
   reserved: { cpu: 100, memory: 0 },
   accepted: true,
