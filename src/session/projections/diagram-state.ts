@@ -230,6 +230,8 @@ export interface PodView {
   /** True if the restart policy leaves a container stopped after it has succeeded. */
   readonly runsToCompletion?: true
   readonly state: PodState
+  /** Includes restarts that the kubelet hasn't reported yet, and those of a standalone Docker container. */
+  readonly restarts: number
   /** The `seq` of the last write to the object. */
   readonly seq: number
 }

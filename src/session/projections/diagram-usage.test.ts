@@ -21,7 +21,7 @@ async function openLab() {
 }
 
 test('reports a container’s usage, request and limit, and its OOM kill', async () => {
-  const { page, run: runPod, container } = await openLab()
+  const { page, run: runPod, pod, container } = await openLab()
   const resources = { requests: { memory: '64Mi' }, limits: { memory: '128Mi' } }
   runPod('leak', 'nginx', resources, '50Mi,100Mi@40s,200Mi@80s')
   runPod('plain', 'nginx', {})
@@ -36,6 +36,7 @@ test('reports a container’s usage, request and limit, and its OOM kill', async
   expect(container('leak')?.usage?.memory.used).toBe(100 * Mi)
   page.wait(45)
   expect(container('leak')).toMatchObject({ restarts: 1, endReason: 'OOMKilled' })
+  expect(pod('leak')?.restarts).toBe(1)
   expect(container('leak')?.usage?.memory.used).toBe(50 * Mi)
 })
 

@@ -14,13 +14,18 @@ import type { DiagramTables } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
 
 /** The fields from which a Pod's state is derived. */
-export type PodFields = Omit<PodView, 'state'>
+export type PodFields = Omit<PodView, 'state' | 'restarts'>
 
-/** Stores a Pod and updates its `state`. */
+/** Stores a Pod and updates its `state` and `restarts`. */
 export function putPod(diagram: DiagramTables, pod: PodFields): DiagramTables {
   const state = projectPodState(pod, diagram.hosts.get(pod.node ?? '')?.up !== false)
-  return withTable(diagram, 'pods', diagram.pods.put(pod.uid, { ...pod, state }))
+  const restarts = pod.containers.reduce(addRestarts, 0)
+  return withTable(diagram, 'pods', diagram.pods.put(pod.uid, { ...pod, state, restarts }))
 }
+
+/** Each run takes up to two entries of `runIntervals`, and every run after the first is a restart. */
+const addRestarts = (sum: number, { restarts, runIntervals }: ContainerView): number =>
+  sum + Math.max(restarts, Math.ceil(runIntervals.length / 2) - 1)
 
 /** @param hasPower false if the Pod's machine is powered off */
 function projectPodState(pod: PodFields, hasPower: boolean): PodState {

@@ -43,6 +43,7 @@ export const podView = (name: string, fields: Partial<PodView> = {}): PodView =>
   pauseIntervals: [],
   containers: [],
   state: { summary: 'running', runtime: 'running', isPauseRunning: true, isStale: false },
+  restarts: 0,
   seq: 1,
   ...fields,
 })

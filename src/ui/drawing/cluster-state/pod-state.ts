@@ -1,6 +1,4 @@
-// Formats a Pod's name and restart count for a small shape.
-
-import type { ContainerView } from '../../../session/protocol/views.ts'
+// Formats a Pod's name for a small shape.
 
 /** The approximate width of one character in a Pod's name, in pixels. */
 const CHAR_WIDTH = 7.4
@@ -20,16 +18,3 @@ export function truncatePodName(name: string, maxWidth: number): string {
   const suffix = `…${name.slice(-RANDOM_SUFFIX_LENGTH)}`
   return maxLength < MIN_LENGTH_WITH_PREFIX ? suffix : `${name.slice(0, maxLength - suffix.length)}${suffix}`
 }
-
-/**
- * Counts actual restarts, including those not yet reported to the API and those of plain Docker containers,
- * which have no Pod status. `runIntervals` is a flat list of start and end times, so each run takes up to two
- * entries.
- */
-export const countRestarts = (
-  containers: readonly Pick<ContainerView, 'restarts' | 'runIntervals'>[],
-): number =>
-  containers.reduce(
-    (sum, { restarts, runIntervals }) => sum + Math.max(restarts, Math.ceil(runIntervals.length / 2) - 1),
-    0,
-  )

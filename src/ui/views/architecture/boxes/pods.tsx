@@ -6,7 +6,6 @@ import type { PodView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { describePodState } from '../../../drawing/cluster-state/pod-description.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
-import { countRestarts } from '../../../drawing/cluster-state/pod-state.ts'
 import { isSystem } from '../../../drawing/cluster-state/system-pods.ts'
 import { getContainerAppearance } from '../../../drawing/shapes/appearances.ts'
 import { ContainerShape, OpenPodShape, PodShape } from '../../../drawing/shapes/shapes.tsx'
@@ -42,7 +41,7 @@ function usePodShapeProps(pod: PodView, host: string) {
 
 /** A lesson step can refer to a Pod by its workload, by its node, or as `restarted`. */
 const usePodSubjectClass = (pod: PodView): string | undefined =>
-  useSubjectClass()('pod', splitPodName(pod)[0], pod.node, countRestarts(pod.containers) > 0 && 'restarted')
+  useSubjectClass()('pod', splitPodName(pod)[0], pod.node, pod.restarts > 0 && 'restarted')
 
 /** Lists the user's Pods that the node's kubelet has accepted, except those that have a separate box. */
 export function listPodsOnNode(view: View, host: string, boxes: readonly Box[]): readonly PodView[] {
@@ -97,7 +96,7 @@ function PodCapsule({
   const subjectClass = usePodSubjectClass(pod)
   const isFollowed = useView((view) => isFollowedPod(view, pod))
   const isFaded = useFocus(TRAFFIC) === 'faded' && !isFollowed && subjectClass === undefined
-  const restarts = countRestarts(pod.containers)
+  const { restarts } = pod
   const names = slot.width < MIN_NAMED_WIDTH ? [] : listPodNames(pod)
   return (
     <PodShape

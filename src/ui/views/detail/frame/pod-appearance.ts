@@ -7,7 +7,6 @@ import {
   statusTextOf,
 } from '../../../drawing/cluster-state/pod-description.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
-import { countRestarts } from '../../../drawing/cluster-state/pod-state.ts'
 import type { Catalog } from '../../../i18n/catalog.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
@@ -56,7 +55,7 @@ export function usePodAppearance(pod: PodView) {
       isPoweredOff: hosts[pod.node ?? '']?.up === false,
       isContainer: isDocker,
     },
-    footer: { ...buildFooter(pod, texts), restarts: countRestarts(pod.containers) },
+    footer: { ...buildFooter(pod, texts), restarts: pod.restarts },
     caption: isDocker ? captions.container : podCaption,
     subjectClass: subjectClass('pod', workloadName, pod.node ?? 'pending', isNew && 'new'),
   }
