@@ -97,6 +97,8 @@ export interface ContainerView {
    * probes.
    */
   readonly probes?: readonly ProbeView[]
+  /** True if the container requests no CPU although another container of the Pod does. */
+  readonly lacksCpuRequest?: boolean
   readonly restarts: number
   readonly runIntervals: RunIntervals
   /** The container's `emptyDir` mounts, which it can share with the Pod's other containers. */

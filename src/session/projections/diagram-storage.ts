@@ -133,6 +133,7 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
   const ownerKey = owner === undefined ? null : `${owner.kind}/${owner.name}`
   const statuses = pod.status.containerStatuses ?? []
   const phase = pod.status.phase ?? 'Pending'
+  const requests = reuseIfEqual(sumRequests(pod.spec.containers), existing?.requests)
   const cells = formatPodStatusCells(pod, 0)
   return {
     uid: getKubeletPodUid(pod),
@@ -156,7 +157,7 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     ip: pod.status.podIP ?? null,
     owner: ownerKey,
     nameParts: existing?.owner === ownerKey ? existing.nameParts : splitGeneratedName(pod),
-    requests: reuseIfEqual(sumRequests(pod.spec.containers), existing?.requests),
+    requests,
     // As in the scheduler, a Pod reserves its requests from its binding until it has finished.
     reserved:
       pod.spec.nodeName === undefined || isTerminalPhase(phase)
@@ -178,6 +179,9 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
         name: container.name,
         image: container.image ?? '',
         restarts,
+        ...(pod.spec.containers.length > 1 && {
+          lacksCpuRequest: requests.cpu > 0 && milliValue(container.resources?.requests?.cpu ?? '0') === 0,
+        }),
       }
     }),
     seq,

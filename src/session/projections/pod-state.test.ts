@@ -121,10 +121,12 @@ test('without a kubelet, a Pod’s status is stale once a container exits', asyn
 })
 
 test('a Pod is not drawn as ready while one of its containers pulls a new image', async () => {
-  const { page, run, listHistory } = await openLab()
+  const { page, run, findPod, listHistory } = await openLab()
   const sleeper = { name: 'sleeper', image: 'busybox', args: ['sleep', '999'] }
-  run('pair', '--image=nginx', { containers: [{ name: 'web', image: 'nginx' }, sleeper] })
+  const resources = { requests: { cpu: '100m' } }
+  run('pair', '--image=nginx', { containers: [{ name: 'web', image: 'nginx', resources }, sleeper] })
   page.wait(20)
+  expect(findPod('pair')?.containers.map(({ lacksCpuRequest }) => lacksCpuRequest)).toEqual([false, true])
   page.type('kubectl set image pod/pair web=redis:8')
   page.wait(20)
   const history = listHistory(

@@ -74,12 +74,10 @@ test('shows no usage for an exited container, except memory at the limit after a
 })
 
 test.each([
-  ['gets a gauge that shows the missing request', 200, [{ resource: 'cpu', request: null }]],
-  ['gets no gauge if the Pod requests more CPU, because it may be about to start', 300, []],
-])('a container without usage data %s', (_case, cpu, gauges) => {
-  const { usage: _usage, ...unmeasuredContainer } = makeContainer({})
+  ['gets a gauge that shows the missing request', true, [{ resource: 'cpu', request: null }]],
+  ['gets no gauge if it requests CPU, because it may be about to start', false, []],
+])('a container without usage data %s', (_case, lacksCpuRequest, gauges) => {
+  const { usage: _usage, ...unmeasuredContainer } = makeContainer({}, { lacksCpuRequest })
   const containers = [makeContainer({ cpu: { used: 80, request: 200, limit: 250 } }), unmeasuredContainer]
-  expect(buildPodGauges({ containers, requests: { cpu, memory: 0 } }, NODE_BYTES)[1]?.gauges).toMatchObject(
-    gauges,
-  )
+  expect(buildPodGauges({ containers }, NODE_BYTES)[1]?.gauges).toMatchObject(gauges)
 })

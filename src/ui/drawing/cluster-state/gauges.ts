@@ -88,20 +88,18 @@ const NO_CPU_REQUEST: Gauge = {
 }
 
 /**
- * Returns the gauges for each container of a Pod. If the containers with usage data account for the Pod's
- * entire nonzero CPU request, each other container gets an empty gauge that points out its missing request.
+ * Returns the gauges for each container of a Pod. Once the containers that request CPU have usage data, each
+ * other container gets an empty gauge that points out its missing request.
  */
 export function buildPodGauges(
-  { containers, requests }: Pick<PodView, 'containers' | 'requests'>,
+  { containers }: Pick<PodView, 'containers'>,
   nodeBytes: number,
 ): readonly { readonly container: ContainerView; readonly gauges: readonly Gauge[] }[] {
-  const measuredCpuRequests = containers.reduce((sum, { usage }) => sum + (usage?.cpu.request ?? 0), 0)
-  // If the sums differ, a container with a CPU request hasn't started yet.
-  const hasAllRequests = measuredCpuRequests > 0 && measuredCpuRequests === requests.cpu
+  const isMeasured = containers.every(({ usage, lacksCpuRequest }) => usage !== undefined || lacksCpuRequest)
   return containers.map((container) => ({
     container,
     gauges:
-      container.usage === undefined && hasAllRequests
+      container.usage === undefined && isMeasured
         ? [NO_CPU_REQUEST]
         : buildContainerGauges(container, nodeBytes),
   }))
