@@ -11,6 +11,7 @@ import { WholeWords } from '../../../design/whole-words.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { usePractice } from '../../../store/exercise.ts'
 import { openTerminal } from '../../../store/mode.ts'
+import { isOutputOnly } from '../../../store/run-command.ts'
 import {
   abbreviatePrompt,
   DEFAULT_PROMPT,
@@ -23,7 +24,6 @@ import { useFollowedPod } from '../../../views/architecture/followed-pod.ts'
 import { replaySlowly } from '../../../views/architecture/walkthrough/slow-replay.ts'
 import { PanelSlotsContext } from '../shared/panel-slots.ts'
 import { CommandHint } from './command-hint.tsx'
-import { confirmsChange } from './confirms-change.ts'
 import { ErrorHelp } from './error-help.tsx'
 import type { AbortedLine } from './terminal.ts'
 import { useTerminalInput } from './terminal.ts'
@@ -237,7 +237,7 @@ function CommandAside({ command }: { readonly command: CommandView }) {
   const canReplay = useView(({ lesson, fleet }) => fleet === null && lesson?.isOffScript !== false)
   return (
     <span className="terminal-aside">
-      {canReplay && confirmsChange(command) ? (
+      {canReplay && command.confirmsChange === true && !isOutputOnly(command.line) ? (
         <Button variant="plain" className="terminal-replay" onClick={() => replayCommand(command)}>
           <svg viewBox="0 0 16 16" width="13" height="13" aria-hidden="true">
             <path d="M2.500 2.500v4h4M2.800 6.300A5.500 5.500 0 1 1 2.600 9" />

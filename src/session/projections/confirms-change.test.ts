@@ -10,6 +10,6 @@ test.each([
   ['kubectl run web --image=nginx --dry-run=client', 'pod/web created (dry run)', false],
   ['kubectl cordon node-1', 'node/node-1 already cordoned', false],
   ['kubectl rollout status deployment web', 'deployment "web" successfully rolled out', false],
-])('%s, which prints %j, confirms a change: %s', (line, text, isChange) => {
-  expect(confirmsChange({ line, output: [{ seq: 1, stream: 'stdout', text }] })).toBe(isChange)
+])('%s, which prints %j, confirms a change: %s', (_line, text, isChange) => {
+  expect(confirmsChange(text)).toBe(isChange)
 })
