@@ -46,6 +46,7 @@ import {
   shortLabel,
 } from '../../session/readers/frames/action-labels.ts'
 import type { checksAt as Checks } from '../../session/readers/frames/checks-at.ts'
+import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
 import { readWatchStates } from '../../session/readers/frames/watch-states.ts'
@@ -151,6 +152,7 @@ export class FrameBuilder {
     this.lastDiagram = diagram
     const inFlightMessages = this.buildFlights(clock.now, clock.until)
     const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now)
+    const traffic = session.branch.projections.serviceRequests.at(length)
     return {
       reset,
       clock,
@@ -158,6 +160,7 @@ export class FrameBuilder {
       ...patch,
       ...this.ifChanged('etcd', () => etcd),
       ...this.ifChanged('watchStates', () => readWatchStates(diagram, etcd, this.fleet?.listSentClients())),
+      ...this.ifChanged('servicesWithoutClients', () => listServicesWithoutClients(diagram, traffic.services)),
       ...(reset ? { scenario: buildScenarioView(session) } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),

@@ -193,6 +193,8 @@ export interface Frame {
   readonly fleet?: FleetPatch
   readonly etcd?: EtcdStatus
   readonly watchStates?: WatchStates
+  /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
+  readonly servicesWithoutClients?: readonly string[]
   readonly scenario?: ScenarioView
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null

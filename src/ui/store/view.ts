@@ -55,6 +55,8 @@ export interface View {
   readonly diagram: DiagramState
   readonly etcd: EtcdStatus
   readonly watchStates: WatchStates
+  /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
+  readonly servicesWithoutClients: readonly string[]
   /** Null if the cluster is small enough to draw each node as a card. */
   readonly fleet: FleetView | null
   readonly scenario: ScenarioView | null
@@ -120,6 +122,7 @@ const emptyView: View = {
   diagram: emptyDiagram,
   etcd: { upCount: 0, quorum: 1, lacksQuorum: true, leader: null, isElecting: false, voteCount: 0 },
   watchStates: {},
+  servicesWithoutClients: [],
   fleet: null,
   scenario: null,
   recording: null,
@@ -173,6 +176,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     diagram: patchDiagram(base.diagram, frame.diagram),
     etcd: frame.etcd ?? base.etcd,
     watchStates: frame.watchStates ?? base.watchStates,
+    servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
     fleet: patchFleet(base.fleet, frame.fleet),
     scenario: frame.scenario ?? base.scenario,
     recording: frame.recording ?? base.recording,

@@ -12,7 +12,6 @@ import type { ShapeSize } from '../shapes/shapes.tsx'
 import { getClientClassName } from '../shapes/shapes.tsx'
 import type { AnimationTime } from './client-animation.ts'
 import { getAnimationTime, getClientInterval } from './client-animation.ts'
-import { areClientsDown } from './clients-down.ts'
 import { createRequestSampler, findUnrepresentedRequest } from './recent-requests.ts'
 
 /** How long a client travels, in wall-clock seconds. A failed one then remains for `LINGER_SECONDS`. */
@@ -50,7 +49,7 @@ function computeClientPositions(
   { seconds, isPaused }: AnimationTime,
 ): readonly (Point & { readonly isLost: boolean })[] {
   const streams = Object.entries(view.views.serviceRequests?.services ?? {}).filter(
-    ([id, traffic]) => traffic.perSecond > 0 && isDrawn(id) && !areClientsDown(traffic, view.diagram),
+    ([id, traffic]) => traffic.perSecond > 0 && isDrawn(id) && !view.servicesWithoutClients.includes(id),
   )
   return streams.slice(0, MAX_STREAMS).flatMap(([id, { perSecond }], streamIndex) => {
     const intervalSeconds =
