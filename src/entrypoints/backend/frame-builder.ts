@@ -49,6 +49,7 @@ import type { checksAt as Checks } from '../../session/readers/frames/checks-at.
 import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
+import { detectTransition } from '../../session/readers/frames/transition.ts'
 import { readWatchStates } from '../../session/readers/frames/watch-states.ts'
 import { milestonesBySeq } from '../../session/readers/inspector/milestone-names.ts'
 import { rowAt } from '../../session/readers/inspector/row-at.ts'
@@ -161,6 +162,7 @@ export class FrameBuilder {
       ...this.ifChanged('etcd', () => etcd),
       ...this.ifChanged('watchStates', () => readWatchStates(diagram, etcd, this.fleet?.listSentClients())),
       ...this.ifChanged('servicesWithoutClients', () => listServicesWithoutClients(diagram, traffic.services)),
+      ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
       ...(reset ? { scenario: buildScenarioView(session) } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),

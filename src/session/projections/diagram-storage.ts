@@ -98,7 +98,7 @@ const setUnscheduled = (diagram: DiagramTables, uid: string, isUnscheduled: bool
  * System Pods use a separate set of slots (display positions on a node), so that they don't displace the
  * user's Pods.
  */
-const isSystemPod = ({ namespace }: PodView): boolean => namespace.startsWith('kube-')
+export const isSystemPod = ({ namespace }: PodView): boolean => namespace.startsWith('kube-')
 
 /** Gives a Pod the lowest free slot on its machine. */
 export function assignPodSlot(diagram: DiagramTables, node: string, uid: string): DiagramTables {

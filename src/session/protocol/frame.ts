@@ -10,7 +10,7 @@ import type { ApplicationView } from './application-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
-import type { EtcdStatus, WatchStates } from './status-view.ts'
+import type { EtcdStatus, Transition, WatchStates } from './status-view.ts'
 import type { ArchitectureView, MessageLabel } from './walkthrough-view.ts'
 
 /**
@@ -195,6 +195,7 @@ export interface Frame {
   readonly watchStates?: WatchStates
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients?: readonly string[]
+  readonly transition?: Transition | null
   readonly scenario?: ScenarioView
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null

@@ -1,4 +1,4 @@
-// The status of etcd and of each client's watches, which the backend derives from the diagram for each frame.
+// The status of the cluster, etcd and each client's watches, which the backend derives for each frame.
 
 /** Based on which members are up. Unlike `EtcdLogView`, it counts frozen and partitioned members. */
 export interface EtcdStatus {
@@ -21,3 +21,9 @@ export type WatchState = 'open' | 'none' | 'broken' | 'listing'
 
 /** Keyed by process ID. In a large cluster, it covers only the control plane and the nodes in focus. */
 export type WatchStates = Readonly<Record<string, WatchState>>
+
+/**
+ * A change in progress. `losing` means that requests are failing, and `resuming` that the scheduler or
+ * controller manager is down or acquiring its Lease. `starting` and `stopping` refer to the user's Pods.
+ */
+export type Transition = 'losing' | 'resuming' | 'starting' | 'stopping'

@@ -24,6 +24,7 @@ import type {
   LessonView,
   PracticeView,
   Row,
+  Transition,
   ViewStates,
   WatchStates,
 } from '../../session/protocol/views.ts'
@@ -57,6 +58,7 @@ export interface View {
   readonly watchStates: WatchStates
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients: readonly string[]
+  readonly transition: Transition | null
   /** Null if the cluster is small enough to draw each node as a card. */
   readonly fleet: FleetView | null
   readonly scenario: ScenarioView | null
@@ -123,6 +125,7 @@ const emptyView: View = {
   etcd: { upCount: 0, quorum: 1, lacksQuorum: true, leader: null, isElecting: false, voteCount: 0 },
   watchStates: {},
   servicesWithoutClients: [],
+  transition: null,
   fleet: null,
   scenario: null,
   recording: null,
@@ -177,6 +180,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     etcd: frame.etcd ?? base.etcd,
     watchStates: frame.watchStates ?? base.watchStates,
     servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
+    transition: frame.transition === undefined ? base.transition : frame.transition,
     fleet: patchFleet(base.fleet, frame.fleet),
     scenario: frame.scenario ?? base.scenario,
     recording: frame.recording ?? base.recording,

@@ -77,6 +77,11 @@ export class FleetFrameBuilder {
     return { processes: list('processes'), watches: list('watches'), requests: list('requests') }
   }
 
+  /** Returns the Pods that the page has after the latest frame. */
+  listSentPods(): readonly PodView[] {
+    return [...this.getSentEntries('pods').values()] as PodView[]
+  }
+
   // Compact state of all nodes
 
   private buildFleetPatch(diagram: DiagramTables, before: DiagramTables | undefined): FleetPatch {

@@ -18,6 +18,9 @@ test('a partition breaks a watch at once, and a client that is down has none', a
     'node-2/kubelet': 'none',
     'kube-scheduler-1': 'open',
   })
+  session.fault({ fault: 'process-down', target: 'kube-scheduler-1' })
+  session.goTo(session.cursor + 1_000)
+  expect(backend.frame()?.transition).toBe('resuming')
 })
 
 test('a large cluster reports only the control plane and the nodes in focus', async () => {

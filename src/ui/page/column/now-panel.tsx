@@ -6,8 +6,7 @@ import './now-panel.css'
 import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
 import { useState } from 'react'
-import type { Problem, ProcessView } from '../../../session/protocol/views.ts'
-import { isStarting } from '../../../session/shared/pod-status.ts'
+import type { Problem, Transition } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { stripBackticks } from '../../design/sentence.tsx'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
@@ -123,46 +122,16 @@ function ProblemTrees({ problems }: { readonly problems: readonly Problem[] }) {
   )
 }
 
-const LEADER_ELECTED_COMPONENTS = ['kube-controller-manager', 'kube-scheduler']
-/** A failed request counts as recent for this long. */
-const RECENT_MICROS = 2_000_000
-
-/**
- * Detects a transition in progress. It isn't a problem, but showing "No problems detected" would contradict
- * the diagram. `losing` means that requests are failing, and `resuming` that the scheduler or controller
- * manager is down or acquiring its Lease. `starting` and `stopping` refer to Pods.
- */
-function detectTransition({
-  diagram,
-  views,
-  clock,
-  application,
-}: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
-  const isLosingRequests = (views.serviceRequests?.latest ?? []).some(
-    ({ service, end }) =>
-      end?.ok === false &&
-      clock.now - end.at < RECENT_MICROS &&
-      (views.serviceRequests?.services[service]?.successRate ?? 100) < 100,
-  )
-  if (isLosingRequests) return 'losing'
-  const isResuming = ({ up, waitsFor }: ProcessView): boolean => !up || waitsFor === 'lease'
-  if (
-    Object.values(diagram.processes).some(
-      (process) => LEADER_ELECTED_COMPONENTS.includes(process.kind) && isResuming(process),
-    )
-  )
-    return 'resuming'
-  const pods = Object.values(diagram.pods).filter((pod) => pod.existsInApi && !isSystem(pod))
-  if (application?.services.some(({ isRecovering }) => isRecovering)) return 'starting'
-  if (pods.some(({ status, ready }) => isStarting(status) || (status === 'Running' && !ready)))
-    return 'starting'
-  return pods.some(({ status }) => status === 'Terminating') ? 'stopping' : null
+/** A transition isn't a problem, but showing "No problems detected" would contradict the diagram. */
+function selectTransition({ transition, application }: View): Transition | null {
+  if (transition === 'losing' || transition === 'resuming') return transition
+  return application?.services.some(({ isRecovering }) => isRecovering) ? 'starting' : transition
 }
 
 /** Reports transient request failures that occur alongside another problem. */
 function TransientLossNotice() {
   const texts = useLazyTexts().column
-  const isLosingRequests = useView((view) => detectTransition(view) === 'losing')
+  const isLosingRequests = useView(({ transition }) => transition === 'losing')
   return isLosingRequests ? <p className="now-notice">{texts.stillFailing}</p> : null
 }
 
@@ -183,7 +152,7 @@ function RecoveringServicesNotice() {
 
 function HealthyStatus({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {
   const texts = useLazyTexts().column
-  const transition = useView(detectTransition)
+  const transition = useView(selectTransition)
   // A cordoned node isn't a problem until a Pod needs it, but remind the user about it.
   const cordonedNodes = useView(({ diagram }) =>
     Object.values(diagram.nodes)
