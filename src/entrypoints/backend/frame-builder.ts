@@ -161,7 +161,9 @@ export class FrameBuilder {
       ...patch,
       ...this.ifChanged('etcd', () => etcd),
       ...this.ifChanged('watchStates', () => readWatchStates(diagram, etcd, this.fleet?.listSentClients())),
-      ...this.ifChanged('servicesWithoutClients', () => listServicesWithoutClients(diagram, traffic.services)),
+      ...this.ifChanged('servicesWithoutClients', () =>
+        listServicesWithoutClients(diagram, traffic.services),
+      ),
       ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
       ...(reset ? { scenario: buildScenarioView(session) } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
