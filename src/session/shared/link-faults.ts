@@ -9,6 +9,8 @@ export function affectsLink(
   to: string,
   findHost: (id: string) => string | undefined,
 ): boolean {
+  // Traffic within a host doesn't use the network.
+  if ((findHost(from) ?? from) === (findHost(to) ?? to)) return false
   const [left = [], right = []] = sides
   const isOnSide = (side: readonly string[], id: string): boolean =>
     side.includes('*') || side.includes(id) || side.includes(findHost(id) ?? id)

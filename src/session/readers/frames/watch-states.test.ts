@@ -44,4 +44,10 @@ test('the target `a~*` partitions a host from all others', async () => {
     { sides: [['node-1'], ['*']], partitionSides: [['node-1']] },
   ])
   expect(backend.frame()?.watchStates).toMatchObject({ 'node-1/kubelet': 'broken', 'node-2/kubelet': 'open' })
+  session.fault({ fault: 'partition', target: 'control-plane-1~*' })
+  session.goTo(session.cursor + 1_000)
+  expect(backend.frame()?.watchStates).toMatchObject({
+    'node-2/kubelet': 'broken',
+    'kube-scheduler-1': 'open',
+  })
 })
