@@ -49,6 +49,7 @@ import type { checksAt as Checks } from '../../session/readers/frames/checks-at.
 import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
+import { mapKindsToResources } from '../../session/readers/frames/resource-names.ts'
 import { detectTransition } from '../../session/readers/frames/transition.ts'
 import { readWatchStates } from '../../session/readers/frames/watch-states.ts'
 import { milestonesBySeq } from '../../session/readers/inspector/milestone-names.ts'
@@ -165,7 +166,7 @@ export class FrameBuilder {
         listServicesWithoutClients(diagram, traffic.services),
       ),
       ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
-      ...(reset ? { scenario: buildScenarioView(session) } : {}),
+      ...(reset ? { scenario: buildScenarioView(session), resourceByKind: mapKindsToResources() } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),
       ...this.lessonIfChanged(),

@@ -196,6 +196,8 @@ export interface Frame {
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients?: readonly string[]
   readonly transition?: Transition | null
+  /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
+  readonly resourceByKind?: Readonly<Record<string, string>>
   readonly scenario?: ScenarioView
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null

@@ -61,6 +61,8 @@ export interface View {
   readonly transition: Transition | null
   /** Null if the cluster is small enough to draw each node as a card. */
   readonly fleet: FleetView | null
+  /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
+  readonly resourceByKind: Readonly<Record<string, string>>
   readonly scenario: ScenarioView | null
   readonly recording: RecordingView | null
   readonly timeline: TimelineView
@@ -127,6 +129,7 @@ const emptyView: View = {
   servicesWithoutClients: [],
   transition: null,
   fleet: null,
+  resourceByKind: {},
   scenario: null,
   recording: null,
   timeline: { start: 0, head: 0, markers: [], branches: [], axis: [] },
@@ -182,6 +185,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
     transition: frame.transition === undefined ? base.transition : frame.transition,
     fleet: patchFleet(base.fleet, frame.fleet),
+    resourceByKind: frame.resourceByKind ?? base.resourceByKind,
     scenario: frame.scenario ?? base.scenario,
     recording: frame.recording ?? base.recording,
     timeline: frame.timeline ?? base.timeline,

@@ -8,7 +8,10 @@ import { readWatchStates } from './watch-states.ts'
 
 test('a partition breaks a watch at once, and a client that is down has none', async () => {
   const { backend } = await TestBackend.open({ scenario: 'lab', nodes: 2 })
-  expect(backend.frame()?.watchStates).toMatchObject({ 'node-1/kubelet': 'open', 'node-2/kubelet': 'open' })
+  expect(backend.frame()).toMatchObject({
+    watchStates: { 'node-1/kubelet': 'open', 'node-2/kubelet': 'open' },
+    resourceByKind: { Ingress: 'ingresses' },
+  })
   const { session } = backend
   session.fault({ fault: 'partition', target: 'node-1' })
   session.fault({ fault: 'host-down', target: 'node-2' })

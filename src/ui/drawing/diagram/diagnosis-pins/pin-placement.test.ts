@@ -3,6 +3,7 @@ import type { Problem } from '../../../../session/protocol/views.ts'
 import { findRenderedItem, placePins } from './pin-placement.ts'
 
 const items = {
+  resourceByKind: { Pod: 'pods', NetworkPolicy: 'networkpolicies', Ingress: 'ingresses' },
   pods: { a: { namespace: 'default', name: 'web', node: 'node-2' } },
   processes: { 'kube-scheduler-1': { host: 'control-plane-1' } },
   members: { 'etcd-1': {}, 'etcd-2': {} },

@@ -4,15 +4,13 @@
 import type { PodView, Problem, ProcessView } from '../../../../session/protocol/views.ts'
 
 /** Converts `Ingress/default/web` to `ingresses/default/web`. Other names are returned unchanged. */
-function toItemKey(subject: string): string {
+function toItemKey(subject: string, { resourceByKind }: DiagramItems): string {
   const [kind = '', ...rest] = subject.split('/')
-  // Kinds start with an uppercase letter, which machine names can't.
-  if (!/^[A-Z]/.test(kind)) return subject
-  const plural = `${kind.toLowerCase().replace(/y$/, 'ie').replace(/s$/, 'se')}s`
-  return [plural, ...rest].join('/')
+  return Object.hasOwn(resourceByKind, kind) ? [resourceByKind[kind], ...rest].join('/') : subject
 }
 
 interface DiagramItems {
+  readonly resourceByKind: Readonly<Record<string, string>>
   readonly pods: Readonly<Record<string, Pick<PodView, 'namespace' | 'name' | 'node'>>>
   readonly processes: Readonly<Record<string, Pick<ProcessView, 'host'>>>
   readonly members: Readonly<Record<string, unknown>>
@@ -27,7 +25,7 @@ export function findRenderedItem(
   items: DiagramItems,
   isRendered: (name: string) => boolean,
 ): string | undefined {
-  const key = toItemKey(subject)
+  const key = toItemKey(subject, items)
   if (isRendered(key)) return key
   const pod = Object.values(items.pods).find(({ namespace, name }) => key === `pods/${namespace}/${name}`)
   const machine = pod?.node ?? items.processes[key]?.host ?? key.split('/')[0] ?? ''

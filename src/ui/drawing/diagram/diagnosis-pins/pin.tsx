@@ -20,9 +20,10 @@ type MountedPins = Readonly<Record<string, readonly string[] | undefined>>
 const useMountedPins = create<MountedPins>(() => ({}))
 
 const computeMarkers = memoizeLast(({ problems, hovered }: Diagnosis, mountedPins: MountedPins) => {
-  const { diagram } = useView.getState()
+  const { diagram, resourceByKind } = useView.getState()
+  const items = { ...diagram, resourceByKind }
   const findItem = (subject: string) =>
-    findRenderedItem(subject, diagram, (name) => (mountedPins[name]?.length ?? 0) > 0)
+    findRenderedItem(subject, items, (name) => (mountedPins[name]?.length ?? 0) > 0)
   return { pins: placePins(problems, findItem), rings: new Set(hovered?.subjects.map(findItem)) }
 })
 
