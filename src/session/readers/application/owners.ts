@@ -70,10 +70,13 @@ export function findLatestPodObject({ view }: ClusterIndex, id: string): Pod | u
   return ((write?.op === 'put' ? write.object : write?.previous) ?? undefined) as Pod | undefined
 }
 
-/** The key of the Pod's workload. */
+/** The key of the Pod's workload. As in `findPodOwner`, a bare Pod or a mirror Pod is its own workload. */
 export function getWorkloadKey(cluster: ClusterIndex, pod: Pod): string {
-  const { kind = 'Pod', name = pod.metadata.name } = controllerOf(pod) ?? {}
-  return findTopOwner(cluster, pod.metadata.namespace, kind, name).key
+  const { namespace, name } = pod.metadata
+  const controller = controllerOf(pod)
+  return controller === undefined || controller.kind === 'Node'
+    ? findTopOwner(cluster, namespace, 'Pod', name).key
+    : findTopOwner(cluster, namespace, controller.kind, controller.name).key
 }
 
 export interface Template {
