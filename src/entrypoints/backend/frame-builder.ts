@@ -153,8 +153,9 @@ export class FrameBuilder {
     const patch = this.buildPatch(diagram)
     this.lastDiagram = diagram
     const inFlightMessages = this.buildFlights(clock.now, clock.until)
-    const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now)
     const traffic = session.branch.projections.serviceRequests.at(length)
+    const isFrozen = (id: string): boolean => diagram.processes.get(id)?.frozen === true
+    const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now, isFrozen)
     return {
       reset,
       clock,

@@ -1,6 +1,6 @@
 // The status of the cluster, etcd and each client's watches, which the backend derives for each frame.
 
-/** Based on which members are up. Unlike `EtcdLogView`, it counts frozen and partitioned members. */
+/** Based on which members are up and not frozen. Unlike `EtcdLogView`, it counts partitioned members. */
 export interface EtcdStatus {
   readonly upCount: number
   readonly quorum: number
@@ -8,6 +8,8 @@ export interface EtcdStatus {
   readonly leader: string | null
   /** True if a quorum of members is up but no leader has been elected yet. */
   readonly isElecting: boolean
+  /** The highest term of any candidate, or null if there is no candidate. */
+  readonly electionTerm: number | null
   /** The votes that the candidate with the highest term has received. Votes in flight don't count. */
   readonly voteCount: number
 }

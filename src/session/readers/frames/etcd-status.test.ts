@@ -14,7 +14,7 @@ test('a vote counts once it is delivered', () => {
       [{ from: voter.id, to: candidate.id, deliveredAt: 10 }],
       now,
     )
-  expect(readAt(9)).toMatchObject({ isElecting: true, leader: null, voteCount: 1 })
+  expect(readAt(9)).toMatchObject({ isElecting: true, leader: null, electionTerm: 3, voteCount: 1 })
   expect(readAt(10).voteCount).toBe(2)
 })
 
@@ -26,4 +26,10 @@ test('there is no election without a quorum', () => {
 test('a leader that has not noticed its successor is ignored', () => {
   const members = [{ ...oldLeader, up: true }, { ...candidate, role: 'leader' } as const, voter]
   expect(readEtcdStatus(members, [], 0).leader).toBe('etcd-1')
+})
+
+test('a frozen member neither leads nor counts toward the quorum', () => {
+  const members = [candidate, voter, { ...oldLeader, up: true }]
+  const status = readEtcdStatus(members, [], 0, (id) => id !== voter.id)
+  expect(status).toMatchObject({ upCount: 1, lacksQuorum: true, leader: null, electionTerm: null })
 })

@@ -12,28 +12,34 @@ export function readEtcdStatus(
   members: readonly Member[],
   messages: readonly Message[],
   now: number,
+  isFrozen: (id: string) => boolean = () => false,
 ): EtcdStatus {
-  const upMembers = members.filter(({ up }) => up)
+  const upMembers = members.filter(({ id, up }) => up && !isFrozen(id))
   const quorum = quorumSize(members.length)
   const lacksQuorum = upMembers.length < quorum
-  const leader = findLatest(members, 'leader')?.id ?? null
+  const leader = findLatest(upMembers, 'leader')?.id ?? null
+  const candidate = findLatest(upMembers, 'candidate')
   return {
     upCount: upMembers.length,
     quorum,
     lacksQuorum,
     leader,
     isElecting: !lacksQuorum && leader === null,
-    voteCount: countVotes(members, messages, now),
+    electionTerm: candidate?.term ?? null,
+    voteCount: candidate === undefined ? 0 : countVotes(candidate, members, messages, now),
   }
 }
 
-/** A frozen or isolated member may keep its role from an earlier term, so the highest term wins. */
+/** An isolated member may keep its role from an earlier term, so the highest term wins. */
 const findLatest = (members: readonly Member[], role: Member['role']): Member | undefined =>
-  members.filter((member) => member.up && member.role === role).sort((a, b) => b.term - a.term)[0]
+  members.filter((member) => member.role === role).sort((a, b) => b.term - a.term)[0]
 
-function countVotes(members: readonly Member[], messages: readonly Message[], now: number): number {
-  const candidate = findLatest(members, 'candidate')
-  if (candidate === undefined) return 0
+function countVotes(
+  candidate: Member,
+  members: readonly Member[],
+  messages: readonly Message[],
+  now: number,
+): number {
   const isVoteInFlight = (voter: string): boolean =>
     messages.some(({ from, to, deliveredAt }) => from === voter && to === candidate.id && deliveredAt > now)
   return members.filter(

@@ -67,6 +67,7 @@ const StripItem = ({ subject, title, state, name, appearance, children, onOpen }
 function EtcdMemberItem({ id }: { readonly id: string }) {
   const texts = useTexts().diagram
   const isUp = useView(({ diagram }) => diagram.members[id]?.up === true)
+  const isFrozen = useView(({ diagram }) => diagram.processes[id]?.frozen === true)
   const role = useView(({ diagram }) => diagram.members[id]?.role ?? 'follower')
   const term = useView(({ diagram }) => diagram.members[id]?.term ?? 0)
   const host = useView(({ diagram }) => diagram.processes[id]?.host ?? id)
@@ -80,8 +81,8 @@ function EtcdMemberItem({ id }: { readonly id: string }) {
   if (!isUp) {
     state = downLabel
     appearance = 'dark'
-  } else if (isUnavailable) {
-    state = texts.noLeader
+  } else if (isFrozen || isUnavailable) {
+    state = isFrozen ? texts.frozen : texts.noLeader
     appearance = 'stuck'
   }
   return (

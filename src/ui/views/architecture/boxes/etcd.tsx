@@ -75,11 +75,13 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   )
   const host = useView(({ diagram }) => diagram.processes[id]?.host ?? id)
   const hasDedicatedHost = useView(({ diagram }) => diagram.hosts[host]?.role === 'etcd')
+  const isFrozen = useView(({ diagram }) => diagram.processes[id]?.frozen === true)
   const isLeaderless = useView(({ etcd }) => etcd.lacksQuorum) && role !== 'leader'
   const hasPower = useHasPower(host)
   const describeState = (): string => {
     if (!hasPower) return texts.poweredOff
     if (role === 'dead') return architecture.stopped
+    if (isFrozen) return texts.frozen
     return isLeaderless ? texts.noLeader : texts.roles[role]
   }
   const state = describeState()
@@ -87,7 +89,7 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   const variant = chooseMemberVariant(rect)
   const stateWidth =
     variant === 'tall' ? rect.width - 10 : rect.width - POWER_SWITCH_WIDTH - measureText(id) - 8
-  const isRoutine = variant === 'row' && role === 'follower'
+  const isRoutine = variant === 'row' && role === 'follower' && !isFrozen
   const listLabels = (): readonly string[] => {
     if (hasWrite) return ['✓']
     if (isRoutine) return []
@@ -101,7 +103,7 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
     <div
       className={classNames(`figure-member is-focus-${focus}`, subjectClass)}
       data-look={variant}
-      data-role={isLeaderless && role !== 'dead' ? 'leaderless' : role}
+      data-role={(isLeaderless || isFrozen) && role !== 'dead' ? 'leaderless' : role}
       data-dark={role === 'dead'}
     >
       <DiagramItem
@@ -121,16 +123,13 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
 
 export function Tally({ box: { rect } }: BoxProps) {
   const texts = useTexts().architecture
-  const { ids, isLost, count, quorum, term } = useSelected(({ diagram, etcd }) => {
-    const members = Object.values(diagram.members)
-    return {
-      ids: members.map(({ id }) => id),
-      isLost: etcd.lacksQuorum,
-      count: etcd.lacksQuorum ? etcd.upCount : etcd.voteCount,
-      quorum: etcd.quorum,
-      term: members.find(({ up, role }) => up && role === 'candidate')?.term ?? null,
-    }
-  })
+  const { ids, isLost, count, quorum, term } = useSelected(({ diagram, etcd }) => ({
+    ids: Object.keys(diagram.members),
+    isLost: etcd.lacksQuorum,
+    count: etcd.lacksQuorum ? etcd.upCount : etcd.voteCount,
+    quorum: etcd.quorum,
+    term: etcd.electionTerm,
+  }))
   const electionTitle = term === null ? texts.noLeader : texts.election(term)
   const countText = isLost ? texts.membersUp(count, ids.length) : texts.votes(count)
   return (
