@@ -51,7 +51,8 @@ import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
 import { mapKindsToResources } from '../../session/readers/frames/resource-names.ts'
 import { detectTransition } from '../../session/readers/frames/transition.ts'
-import { readWatchStates } from '../../session/readers/frames/watch-states.ts'
+import { readOperatorStatuses } from '../../session/readers/frames/operator-statuses.ts'
+import { listAllClients, readWatchStates } from '../../session/readers/frames/watch-states.ts'
 import { milestonesBySeq } from '../../session/readers/inspector/milestone-names.ts'
 import { rowAt } from '../../session/readers/inspector/row-at.ts'
 import { teachesCreationSteps } from '../../session/readers/walkthroughs/teaches-steps.ts'
@@ -156,18 +157,22 @@ export class FrameBuilder {
     const traffic = session.branch.projections.serviceRequests.at(length)
     const isFrozen = (id: string): boolean => diagram.processes.get(id)?.frozen === true
     const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now, isFrozen)
+    const clients = this.fleet?.listSentClients() ?? listAllClients(diagram)
+    const watchStates = readWatchStates(diagram, etcd, clients)
+    const getCustomResources = () => session.branch.projections.customResources.at(length)
     return {
       reset,
       clock,
       inFlightMessages,
       ...patch,
       ...this.ifChanged('etcd', () => etcd),
-      ...this.ifChanged('watchStates', () => readWatchStates(diagram, etcd, this.fleet?.listSentClients())),
       ...this.ifChanged('servicesWithoutClients', () =>
         listServicesWithoutClients(diagram, traffic.services),
       ),
       ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
       ...(reset ? { scenario: buildScenarioView(session), resourceByKind: mapKindsToResources() } : {}),
+      ...this.ifChanged('watchStates', () => watchStates),
+      ...this.ifChanged('operators', () => readOperatorStatuses(clients, watchStates, getCustomResources)),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),
       ...this.lessonIfChanged(),

@@ -4,6 +4,8 @@
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../entrypoints/backend/built-in-scenarios.ts'
 import { toRegistryKey } from '../projections/facts.ts'
+import { readOperatorStatuses } from '../readers/frames/operator-statuses.ts'
+import { listAllClients } from '../readers/frames/watch-states.ts'
 import { findViolations } from '../testing/find-violations.ts'
 import type { Step } from '../testing/lab.ts'
 import { Lab } from '../testing/lab.ts'
@@ -80,6 +82,10 @@ test('the operator lists an existing Shop, creates owned objects and updates the
     .watches.values()
     .filter(({ client }) => client === operators()[0]?.id)
   expect(watches.map(({ resource }) => resource).sort()).toEqual(['deployments', 'services', 'shops'])
+  const { id } = operators()[0]!
+  expect(readOperatorStatuses(listAllClients(diagram()), { [id]: 'open' }, customResources)).toEqual({
+    [id]: { watchState: 'open', primaryKind: 'Shop', customResources: ['shops.example.com'] },
+  })
   expect(readOperatorLog()).toContain('created Deployment default/bakery')
   expect(findViolations(session.branch.fork('checked', session.branch.head, ''))).toEqual([])
 })

@@ -10,7 +10,7 @@ import type { ApplicationView } from './application-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
-import type { EtcdStatus, Transition, WatchStates } from './status-view.ts'
+import type { EtcdStatus, OperatorStatuses, Transition, WatchStates } from './status-view.ts'
 import type { ArchitectureView, MessageLabel } from './walkthrough-view.ts'
 
 /**
@@ -198,6 +198,7 @@ export interface Frame {
   readonly transition?: Transition | null
   /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
   readonly resourceByKind?: Readonly<Record<string, string>>
+  readonly operators?: OperatorStatuses
   readonly scenario?: ScenarioView
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null

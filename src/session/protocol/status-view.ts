@@ -29,3 +29,16 @@ export type WatchStates = Readonly<Record<string, WatchState>>
  * controller manager is down or acquiring its Lease. `starting` and `stopping` refer to the user's Pods.
  */
 export type Transition = 'losing' | 'resuming' | 'starting' | 'stopping'
+
+/** A program in a Pod that is a client of kube-apiserver. */
+export interface OperatorStatus {
+  /** Each kind has a separate list and watch. The state is `open` only once all of the watches are open. */
+  readonly watchState: WatchState
+  /** The custom kind that it watches, or else the kind of its first watch. Empty if it has no watch. */
+  readonly primaryKind: string
+  /** The custom resources that it watches or is about to watch, each as `plural.group`. */
+  readonly customResources: readonly string[]
+}
+
+/** Keyed by process ID. In a large cluster, it covers only the nodes in focus. */
+export type OperatorStatuses = Readonly<Record<string, OperatorStatus>>

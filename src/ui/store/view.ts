@@ -22,6 +22,7 @@ import type {
   EtcdStatus,
   FleetPatch,
   LessonView,
+  OperatorStatuses,
   PracticeView,
   Row,
   Transition,
@@ -59,6 +60,7 @@ export interface View {
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients: readonly string[]
   readonly transition: Transition | null
+  readonly operators: OperatorStatuses
   /** Null if the cluster is small enough to draw each node as a card. */
   readonly fleet: FleetView | null
   /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
@@ -136,6 +138,7 @@ const emptyView: View = {
   watchStates: {},
   servicesWithoutClients: [],
   transition: null,
+  operators: {},
   fleet: null,
   resourceByKind: {},
   scenario: null,
@@ -192,6 +195,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     watchStates: frame.watchStates ?? base.watchStates,
     servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
     transition: frame.transition === undefined ? base.transition : frame.transition,
+    operators: frame.operators ?? base.operators,
     fleet: patchFleet(base.fleet, frame.fleet),
     resourceByKind: frame.resourceByKind ?? base.resourceByKind,
     scenario: frame.scenario ?? base.scenario,

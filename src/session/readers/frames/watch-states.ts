@@ -12,7 +12,7 @@ export interface Clients {
   readonly requests: readonly OpenRequestView[]
 }
 
-const listAllClients = ({ processes, watches, requests }: DiagramTables): Clients => ({
+export const listAllClients = ({ processes, watches, requests }: DiagramTables): Clients => ({
   processes: processes.values(),
   watches: watches.values(),
   requests: requests.values(),
@@ -22,7 +22,7 @@ const listAllClients = ({ processes, watches, requests }: DiagramTables): Client
 export function readWatchStates(
   diagram: DiagramTables,
   etcd: EtcdStatus,
-  { processes, watches, requests }: Clients = listAllClients(diagram),
+  { processes, watches, requests }: Clients,
 ): WatchStates {
   const partitions = diagram.faults.values().filter(({ fault }) => fault === 'partition')
   const findHost = (id: string) => diagram.processes.get(id)?.host

@@ -2,12 +2,7 @@
 // owns. A `resource` property holds the API resource name, as `plural.group`.
 
 import { ViewportPortal } from '@xyflow/react'
-import type {
-  CustomKindView,
-  CustomResourceView,
-  DiagramState,
-  WorkloadView,
-} from '../../../../session/protocol/views.ts'
+import type { CustomKindView, CustomResourceView, WorkloadView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
@@ -148,13 +143,6 @@ function findBadgePosition({ points }: Wire, isBar: boolean): Point {
   return point(Math.max(x, BADGE_HALF_WIDTH), y)
 }
 
-/** True if a Pod watches the resource, or is about to. */
-const isWatchedByPod = ({ watches, requests, processes }: DiagramState, plural: string): boolean =>
-  [
-    ...Object.values(watches).filter(({ resource }) => resource === plural),
-    ...Object.values(requests).filter(({ path }) => path.endsWith(`/${plural}`)),
-  ].some(({ client }) => processes[client]?.pod !== undefined)
-
 /**
  * Draws the write badge on the client's wire and, if no Pod watches the resource, a "no controller" notice at
  * kube-apiserver.
@@ -166,7 +154,9 @@ function WireBadges({
 }) {
   const texts = useTexts(operatorTexts)
   const { wires, boxes, scale } = useFigure()
-  const isWatched = useView(({ diagram }) => isWatchedByPod(diagram, resource.split('.')[0] ?? ''))
+  const isWatched = useView(({ operators }) =>
+    Object.values(operators).some(({ customResources }) => customResources.includes(resource)),
+  )
   const wire = wires.find(({ id }) => id === requestWireId(write?.client ?? ''))
   const server = boxes.find(({ id }) => id.startsWith('kube-apiserver'))?.rect
   const toPositionStyle = ({ x, y }: Point) => ({ left: x * scale, top: y * scale })

@@ -1,18 +1,12 @@
 // Draws a Pod that watches kube-apiserver, with the kinds that it watches and its control loop steps.
 
 import { ViewportPortal } from '@xyflow/react'
-import type {
-  CustomKindView,
-  CustomResourceView,
-  DiagramState,
-  WatchState,
-} from '../../../../session/protocol/views.ts'
+import type { WatchState } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
 import { DiagramItem } from '../../../drawing/diagram/diagram-item.tsx'
 import { useLanguage, useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
-import type { View } from '../../../store/view.ts'
 import { useView } from '../../../store/view.ts'
 import { IconLabel } from '../boxes/icon-label.tsx'
 import type { BoxProps } from '../boxes/machines.tsx'
@@ -30,42 +24,6 @@ const BADGE_WIDTH = 54
 /** At this height or more, the reconcile summary is shown below its badge instead of beside it. */
 const MIN_TALL_HEIGHT = 84
 
-const listWatchedResources = ({ watches }: DiagramState, id: string): readonly string[] =>
-  Object.values(watches)
-    .filter(({ client }) => client === id)
-    .map(({ resource }) => resource)
-
-/**
- * Returns the custom kind among the watched resources, or else the kind of the first resource (`pods` becomes
- * `Pod`).
- */
-function findPrimaryKind(resources: readonly string[], kinds: readonly CustomKindView[]): string {
-  const customKind = kinds.find(({ resource }) => resources.includes(resource.split('.')[0] ?? ''))
-  return (
-    customKind?.kind ??
-    (resources[0] ?? '').replace(/^(.)(.*)s$/, (_all, first, rest) => first.toUpperCase() + rest)
-  )
-}
-
-/** Each kind has a separate list and watch. The state is `open` only once all of the watches are open. */
-function getWatcherState(
-  { diagram, watchStates }: View,
-  id: string,
-  customObject: CustomResourceView | undefined,
-): WatchState {
-  const state = watchStates[id] ?? 'none'
-  const hasPendingRead = Object.values(diagram.requests).some(
-    ({ client, method }) => client === id && (method === 'GET' || method === 'WATCH'),
-  )
-  // The list response is in flight, and the watch opens after it arrives.
-  const isListResponseInFlight =
-    customObject?.notification?.client === id &&
-    !listWatchedResources(diagram, id).some((watchedResource) =>
-      customObject.resource.startsWith(`${watchedResource}.`),
-    )
-  return state === 'open' && (hasPendingRead || isListResponseInFlight) ? 'listing' : state
-}
-
 const TONES: Readonly<Record<WatchState, string>> = {
   open: 'watch',
   listing: 'now',
@@ -80,10 +38,8 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
   const { scale, boxes } = useFigure()
   const pod = useView(({ diagram }) => diagram.pods[diagram.processes[id]?.pod ?? ''])
   const customObject = useNewestResource()
-  const state = useView((view) => getWatcherState(view, id, customObject))
-  const kind = useView(({ diagram, views }) =>
-    findPrimaryKind(listWatchedResources(diagram, id), views.customResources?.kinds ?? []),
-  )
+  const state = useView(({ operators }) => operators[id]?.watchState ?? 'none')
+  const kind = useView(({ operators }) => operators[id]?.primaryKind ?? '')
   const isActive = useIsActive(id)
   const actionLabel = useLessonActionLabel(id)
   // The followed Pod is already drawn next to this box.
