@@ -47,6 +47,8 @@ export interface ApplicationPod {
   readonly isEvictionBlocked?: true
   /** Set if the Pod is terminating on a cordoned node, as during a drain. */
   readonly isBeingEvicted?: true
+  /** Set for a Docker container that has exited or restarted within the last ten seconds. */
+  readonly isCrashLooping?: true
   /** The name of its first PersistentVolumeClaim. */
   readonly claim?: string
   /** Set if the Pod was deleted recently, in which case it is no longer in the diagram's table. */

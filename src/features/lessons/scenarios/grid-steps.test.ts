@@ -54,11 +54,9 @@ test('rolling-update: the old ReplicaSet is scaled down by one', async () => {
 
 test('cloud-native: a bad release takes one Service down, and a broken link fails a call', async () => {
   const viewAt = await openGridLesson('cloud-native')
-  expect((await viewAt('reviews-crash')).services.map(({ health }) => health)).toEqual([
-    'answers',
-    'answers',
-    'down',
-  ])
+  const { services, workloads } = await viewAt('reviews-crash')
+  expect(services.map(({ health }) => health)).toEqual(['answers', 'answers', 'down'])
+  expect(workloads.find(({ name }) => name === 'monolith')?.pods.at(-1)?.isCrashLooping).toBe(true)
   expect(formatCalls(await viewAt('cost'))).toEqual(['checkout catalog seen fails'])
 })
 

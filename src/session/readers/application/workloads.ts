@@ -9,7 +9,7 @@ import type {
   BudgetView,
   IntermediateOwner,
 } from '../../protocol/application-view.ts'
-import { conditionOf, WORKLOAD_KINDS } from '../diagnosis/cluster.ts'
+import { conditionOf, SECOND, WORKLOAD_KINDS } from '../diagnosis/cluster.ts'
 import {
   claimNamesOf,
   describeAutoscaler,
@@ -72,9 +72,18 @@ export function groupPodsByWorkload(snapshot: ApplicationSnapshot): readonly Wor
     })
 }
 
+/** Docker counts a start as successful once the container has run this long. */
+const SUCCESSFUL_START_MICROS = 10 * SECOND
+
+function isDockerCrashLoop({ isDocker, containers }: PodView, now: number): boolean {
+  if (isDocker !== true) return false
+  const transitionTimes = containers[0]?.runIntervals ?? []
+  return transitionTimes.length > 1 && now - (transitionTimes.at(-1) ?? 0) < SUCCESSFUL_START_MICROS
+}
+
 function describePod(snapshot: ApplicationSnapshot, pod: PodView, budget: BudgetView | null): ApplicationPod {
   const { uid, namespace, name, node, owner } = pod
-  const { diagram } = snapshot.cluster.view
+  const { diagram, now } = snapshot.cluster.view
   const object = findLatestPodObject(snapshot.cluster, `${namespace}/${name}`)
   const [claim] = object === undefined ? [] : claimNamesOf(object)
   const isCordoned = diagram.nodes.get(node ?? '')?.unschedulable === true
@@ -104,6 +113,7 @@ function describePod(snapshot: ApplicationSnapshot, pod: PodView, budget: Budget
     ...(isUnschedulable && { isUnschedulable }),
     ...(isEvictionBlocked && { isEvictionBlocked }),
     ...(isCordoned && pod.state.summary === 'terminating' && { isBeingEvicted: true }),
+    ...(isDockerCrashLoop(pod, now) && { isCrashLooping: true }),
   }
 }
 

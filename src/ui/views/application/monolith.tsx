@@ -17,8 +17,6 @@ import { TEXT_SIZE } from './layout/presets.ts'
 import { boldWidth, fitFontSize, pickFittingText } from './layout/text-fit.ts'
 import { applicationTexts } from './texts.ts'
 
-/** Docker counts a start as successful once the container has run this long. */
-const SUCCESSFUL_START_MICROS = 10_000_000
 const TITLE_SIZE = 17
 const HOST_NAME_SIZE = 15
 const CONTAINER_PADDING = 16
@@ -34,9 +32,9 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
   )
   const isUp = useView(({ diagram }) => diagram.hosts[host]?.up !== false)
   const hostName = useNodeAccessibleName(host)
-  const isCrashLooping = useView(({ clock }) => {
-    const transitionTimes = pod?.containers[0]?.runIntervals ?? []
-    return transitionTimes.length > 1 && clock.now - (transitionTimes.at(-1) ?? 0) < SUCCESSFUL_START_MICROS
+  const isCrashLooping = useView(({ application }) => {
+    const applicationPods = application?.workloads.flatMap(({ pods }) => pods) ?? []
+    return applicationPods.find(({ uid }) => uid === pod?.uid)?.isCrashLooping === true
   })
   const podStatuses = pod === undefined ? [] : describePodState(pod, texts)
   const statuses = isCrashLooping ? [monolithTexts.crashes] : podStatuses
