@@ -118,6 +118,8 @@ export interface ApplicationWorkload extends ObjectName {
   readonly pods: readonly ApplicationPod[]
   /** Oldest first. */
   readonly children: readonly IntermediateOwner[]
+  /** The name of the newest child that has Pods. Present only while Pods of several versions exist. */
+  readonly newVersionOwner?: string
   /** The first image of its Pod template, without the registry. */
   readonly image: string | null
   /** The labels of its Pod template, each as `key=value`. */

@@ -50,6 +50,7 @@ test('rolling-update: the old ReplicaSet is scaled down by one', async () => {
     { version: '1.28', desired: 2, previousDesired: 3 },
     { version: '1.29', desired: 1 },
   ])
+  expect(web?.newVersionOwner).toBe(web?.children[1]?.name)
 })
 
 test('cloud-native: a bad release takes one Service down, and a broken link fails a call', async () => {

@@ -159,6 +159,15 @@ function describeChildren(snapshot: ApplicationSnapshot, owner: Owner): readonly
   })
 }
 
+function findNewVersionOwner(
+  children: readonly IntermediateOwner[],
+  pods: readonly ApplicationPod[],
+): string | undefined {
+  const activeChildren = children.filter(({ name }) => pods.some((pod) => pod.owner === name && !pod.deleted))
+  const versions = new Set(activeChildren.map(({ version }) => version))
+  return versions.size > 1 ? activeChildren.at(-1)?.name : undefined
+}
+
 const REVISION_LABELS = ['pod-template-hash', 'controller-revision-hash']
 
 const revisionOf = ({ metadata: { labels = {} } }: KubeObject): string =>
@@ -209,6 +218,9 @@ export function describeWorkload(
   const quotas = cluster
     .inNamespace('ResourceQuota', namespace)
     .flatMap((quota) => cluster.view.diagram.workloads.get(toObjectName(quota).key)?.maxPods ?? [])
+  const applicationPods = pods.map((pod) => describePod(snapshot, pod, budget))
+  const children = describeChildren(snapshot, owner)
+  const newVersionOwner = findNewVersionOwner(children, applicationPods)
   return {
     key,
     kind,
@@ -220,8 +232,9 @@ export function describeWorkload(
     updated: isRollingOut(podObjects.filter(({ status }) => status.phase !== 'Failed'))
       ? getUpdatedReplicas(owner)
       : null,
-    pods: pods.map((pod) => describePod(snapshot, pod, budget)),
-    children: describeChildren(snapshot, owner),
+    pods: applicationPods,
+    children,
+    ...(newVersionOwner !== undefined && { newVersionOwner }),
     image: workloadView?.image ?? null,
     labels: formatLabels(labels),
     schedule: kind === 'CronJob' ? (workloadView?.note ?? null) : null,

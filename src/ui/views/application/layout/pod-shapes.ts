@@ -64,18 +64,6 @@ export function chooseVitals({ frame, line, member }: RowContext, { pod }: PodIt
 const imageOf = ({ pod }: PodItem): string | undefined =>
   pod?.containers[0]?.image.replace(/^.*\//, '').replace(/@.*/, '')
 
-/**
- * Returns whether the Pod runs the newest active version, or undefined unless the workload runs several
- * versions.
- */
-function isNewVersion({ workload }: LineMember, { applicationPod }: PodItem): boolean | undefined {
-  const activeChildren = workload.children.filter(({ name }) =>
-    workload.pods.some((pod) => pod.owner === name && !pod.deleted),
-  )
-  if (new Set(activeChildren.map(({ version }) => version)).size < 2) return undefined
-  return activeChildren.at(-1)?.name === applicationPod?.owner
-}
-
 export function buildPodCardProps(
   { frame: { scene }, member }: RowContext,
   item: PodItem,
@@ -107,6 +95,8 @@ export function buildPodCardProps(
     }
   if (pod === null || isContainer || !pod.existsInApi) return { ...commonProps, status: statusTexts[0] }
   const staleNote = appearance === 'lost' && pod.state.isStale ? texts.shapes.stale : undefined
+  const hasSeveralVersions = workload.newVersionOwner !== undefined
+  const isNewVersion = hasSeveralVersions && applicationPod?.owner === workload.newVersionOwner
   // A lesson about releases shows the version even while there is only one.
   const showsVersion =
     scene.overlays.includes('replicasets') || Object.keys(scene.directives?.monolithModules ?? {}).length > 0
@@ -117,7 +107,7 @@ export function buildPodCardProps(
     isStale: pod.state.isStale,
     restarts: applicationPod?.restarts,
     image: imageOf(item),
-    isNewVersion: isNewVersion(member, item) ?? (showsVersion ? false : undefined),
+    isNewVersion: hasSeveralVersions || showsVersion ? isNewVersion : undefined,
     caption: isBare(workload) ? texts.barePod : undefined,
     detailedCaptions:
       applicationPod?.claim === undefined
