@@ -45,8 +45,13 @@ export interface ApplicationPod {
   readonly isUnschedulable?: true
   /** Set if the node is cordoned and a PodDisruptionBudget would reject the Pod's eviction. */
   readonly isEvictionBlocked?: true
-  /** Set if the Pod is terminating on a cordoned node, as during a drain. */
-  readonly isBeingEvicted?: true
+  /** Set if the Pod is lost, was evicted, or is terminating on a cordoned node, as during a drain. */
+  readonly needsReplacement?: true
+  /**
+   * Set if the Pod is new or unschedulable, so that it may replace one with `needsReplacement`. Kubernetes
+   * doesn't record which Pod replaces which.
+   */
+  readonly isReplacement?: true
   /** Set for a Docker container that has exited or restarted within the last ten seconds. */
   readonly isCrashLooping?: true
   /** The name of its first PersistentVolumeClaim. */
@@ -116,6 +121,8 @@ export interface ApplicationWorkload extends ObjectName {
   /** The number of Pods with the latest template, or null if no rollout is in progress. */
   readonly updated: number | null
   readonly pods: readonly ApplicationPod[]
+  /** The number of lost Pods that have no schedulable replacement yet. Absent if there are none. */
+  readonly missingReplacements?: number
   /** Oldest first. */
   readonly children: readonly IntermediateOwner[]
   /** The name of the newest child that has Pods. Present only while Pods of several versions exist. */

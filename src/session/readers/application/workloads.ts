@@ -2,7 +2,7 @@
 
 import type { KubeObject, Pod } from '../../../cluster/api/objects.ts'
 import { formatPodStatusCells } from '../../../cluster/api/pod-cells.ts'
-import type { PodView, WorkloadView } from '../../projections/diagram-state.ts'
+import type { PodSummary, PodView, WorkloadView } from '../../projections/diagram-state.ts'
 import type {
   ApplicationPod,
   ApplicationWorkload,
@@ -95,7 +95,8 @@ function describePod(snapshot: ApplicationSnapshot, pod: PodView, budget: Budget
   if (!diagram.pods.has(uid)) {
     const isEvicted =
       isCordoned || (object !== undefined && conditionOf(object, 'DisruptionTarget')?.status === 'True')
-    return { ...common, deleted: { name, node: node ?? '', isEvicted } }
+    const deleted = { name, node: node ?? '', isEvicted }
+    return { ...common, deleted, ...(isEvicted && { needsReplacement: true }) }
   }
   const isUnschedulable =
     node === null && object !== undefined && conditionOf(object, 'PodScheduled')?.status === 'False'
@@ -106,15 +107,36 @@ function describePod(snapshot: ApplicationSnapshot, pod: PodView, budget: Budget
     !pod.deleting &&
     !owner?.startsWith('DaemonSet/')
   const cells = pod.existsInApi && object !== undefined ? formatPodStatusCells(object, 0) : undefined
+  const { summary } = pod.state
+  const isRecent = snapshot.baseline.diagram.pods.get(uid)?.node !== node
+  const needsReplacement = summary === 'lost' || (isCordoned && summary === 'terminating')
+  const isReplacement = isUnschedulable || (isRecent && summary !== 'terminating' && summary !== 'lost')
   return {
     ...common,
     ...(cells && { restarts: Number.parseInt(cells.restarts, 10) }),
-    ...(snapshot.baseline.diagram.pods.get(uid)?.node !== node && { isRecent: true }),
+    ...(isRecent && { isRecent }),
     ...(isUnschedulable && { isUnschedulable }),
     ...(isEvictionBlocked && { isEvictionBlocked }),
-    ...(isCordoned && pod.state.summary === 'terminating' && { isBeingEvicted: true }),
+    ...(needsReplacement && { needsReplacement }),
+    ...(isReplacement && { isReplacement }),
     ...(isDockerCrashLoop(pod, now) && { isCrashLooping: true }),
   }
+}
+
+const ACTIVE_SUMMARIES: ReadonlySet<PodSummary> = new Set(['running', 'pending', 'starting', 'unready'])
+
+function countMissingReplacements(
+  { cluster }: ApplicationSnapshot,
+  pods: readonly ApplicationPod[],
+  desired = 0,
+): number {
+  const summaries = pods
+    .filter(({ isUnschedulable }) => !isUnschedulable)
+    .flatMap(({ uid }) => cluster.view.diagram.pods.get(uid) ?? [])
+    .map(({ state }) => state.summary)
+  const lostCount = summaries.filter((summary) => summary === 'lost').length
+  const activeCount = summaries.filter((summary) => ACTIVE_SUMMARIES.has(summary)).length
+  return Math.min(lostCount, Math.max(0, desired - activeCount))
 }
 
 /** The image's tag, or the whole image if the tag is ambiguous, as with `ngnix:1.29` and `nginx:1.29`. */
@@ -219,6 +241,8 @@ export function describeWorkload(
     .inNamespace('ResourceQuota', namespace)
     .flatMap((quota) => cluster.view.diagram.workloads.get(toObjectName(quota).key)?.maxPods ?? [])
   const applicationPods = pods.map((pod) => describePod(snapshot, pod, budget))
+  const progress = workloadView?.progress ?? null
+  const missingReplacements = countMissingReplacements(snapshot, applicationPods, progress?.desired)
   const children = describeChildren(snapshot, owner)
   const newVersionOwner = findNewVersionOwner(children, applicationPods)
   return {
@@ -228,11 +252,12 @@ export function describeWorkload(
     namespace,
     createdAt: latestObject?.metadata.creationTimestamp ?? '',
     isDeleted,
-    progress: workloadView?.progress ?? null,
+    progress,
     updated: isRollingOut(podObjects.filter(({ status }) => status.phase !== 'Failed'))
       ? getUpdatedReplicas(owner)
       : null,
     pods: applicationPods,
+    ...(missingReplacements > 0 && { missingReplacements }),
     children,
     ...(newVersionOwner !== undefined && { newVersionOwner }),
     image: workloadView?.image ?? null,

@@ -227,17 +227,13 @@ function getReplacementTone({ appearance }: PodItem): Arc['tone'] {
  * arrow for each pair whose Pods are on different nodes.
  */
 export function buildReplacementArcs(items: readonly PodItem[], pods: readonly PlacedPod[]): readonly Arc[] {
-  const isEvicted = ({ applicationPod }: PodItem): boolean =>
-    applicationPod?.deleted?.isEvicted === true || applicationPod?.isBeingEvicted === true
-  const isReplacement = ({ appearance, applicationPod }: PodItem): boolean =>
-    appearance === 'coming' ||
-    appearance === 'unschedulable' ||
-    (applicationPod?.isRecent === true && appearance !== 'terminating' && appearance !== 'lost')
-  const replacements = items.filter(isReplacement)
+  const replacements = items.filter(
+    ({ appearance, applicationPod }) => appearance === 'coming' || applicationPod?.isReplacement,
+  )
   const findBox = ({ id }: PodItem): Box | undefined =>
     pods.find((pod) => pod.id === id || pod.uids.includes(id))?.box
   return items
-    .filter((item) => item.appearance === 'lost' || isEvicted(item))
+    .filter(({ applicationPod }) => applicationPod?.needsReplacement)
     .flatMap((item, index) => {
       const replacement = replacements[index]
       if (replacement === undefined || replacement.node === item.node) return []

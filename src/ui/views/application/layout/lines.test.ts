@@ -115,6 +115,10 @@ test('the forecast shows the replacement in the same row', async () => {
   const [cart] = currentGrid(view.placements).rows
   expect(cart?.pods.map(({ appearance }) => appearance)).toEqual(['lost', 'coming'])
   expect(cart?.arcs).toHaveLength(1)
+  expect(readLatestView(client).application?.workloads.find(({ name }) => name === 'cart')).toMatchObject({
+    missingReplacements: 1,
+    pods: [{ needsReplacement: true }],
+  })
 })
 
 test('an unschedulable Pod waits in a column before the nodes', async () => {

@@ -104,14 +104,9 @@ function buildMember(
 ): LineMember {
   const currentItems = workload.pods.flatMap((applicationPod) => buildPodItem(scene, applicationPod, service))
   // Rollouts and CronJobs also create Pods, but forecast Pods are drawn only as replacements for lost Pods.
-  const activeItems = currentItems.filter(({ appearance }) =>
-    ['running', 'pending', 'starting', 'unready'].includes(appearance),
-  )
-  const lostCount = currentItems.filter(({ appearance }) => appearance === 'lost').length
-  const missingCount = Math.min(lostCount, (workload.progress?.desired ?? 0) - activeItems.length)
   const forecastItems = scene.placements
     .filter((placement) => placement.workload === workload.key)
-    .slice(0, Math.max(0, missingCount))
+    .slice(0, workload.missingReplacements ?? 0)
     .map(({ node, at }, index): PodItem => {
       const id = `${workload.key} ${index}`
       return {
