@@ -194,11 +194,22 @@ interface BlockedConnection {
   readonly direction: 'Ingress' | 'Egress'
 }
 
+export interface ApplicationMachine {
+  /** True if a partition cuts it off from the rest of the cluster. */
+  readonly isIsolated: boolean
+  /** The names on the other side of its two-sided partitions. */
+  readonly unreachablePeers: readonly string[]
+  /** True for a running, Ready control plane node that is tainted but not cordoned, as kubeadm leaves it. */
+  readonly isReservedForControlPlane: boolean
+}
+
 export interface ApplicationView {
   /** Absent if there are no NetworkPolicies, or too many Pods to check every pair. */
   readonly blocked?: readonly BlockedConnection[]
   /** The zone of each node that has one. */
   readonly zones: Readonly<Record<string, string>>
+  /** By host name. */
+  readonly machines: Readonly<Record<string, ApplicationMachine>>
   readonly workloads: readonly ApplicationWorkload[]
   readonly services: readonly ApplicationService[]
   readonly entryPoints: readonly EntryPoint[]

@@ -17,6 +17,7 @@ import { describeReleases } from './details/releases.ts'
 import { describeRoutes } from './details/routes.ts'
 import { describeSecurity } from './details/security.ts'
 import { listEntryPoints } from './entry-points.ts'
+import { describeMachines } from './machines.ts'
 import { toObjectName } from './owners.ts'
 import { describeService, rankServicesForWorkload, selectWorkloads } from './services.ts'
 import type { ApplicationSnapshot } from './snapshot.ts'
@@ -40,6 +41,7 @@ function describeApplication(
   })
   return {
     zones: Object.fromEntries(zones),
+    machines: describeMachines(cluster.view.diagram),
     workloads: workloads.map((workload) =>
       describeWorkload(snapshot, workload, rankServicesForWorkload(workload, selections)),
     ),
@@ -107,6 +109,7 @@ export class ApplicationReader {
       objects,
       diagram.pods,
       diagram.hosts,
+      diagram.faults,
       calls,
       this.baseline,
       detailView,

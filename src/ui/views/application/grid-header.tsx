@@ -16,7 +16,6 @@ import { NARROW_COLUMN, OWNER_GAP } from './layout/columns.ts'
 import type { Box, Clients, Grid } from './layout/grid.ts'
 import { TEXT_SIZE } from './layout/presets.ts'
 import { boldWidth, pickFittingText, truncateMiddle } from './layout/text-fit.ts'
-import { useUnreachablePeers } from './network-partitions.ts'
 import { applicationTexts } from './texts.ts'
 import { selectLessonFeatures } from './use-grid.ts'
 
@@ -98,10 +97,8 @@ function useNodeStatus(name: string): {
   const texts = useTexts().diagram
   const viewTexts = useTexts(applicationTexts)
   const { host, node, notes = [] } = useNodeDescription(name) ?? {}
-  const unreachablePeers = useUnreachablePeers(name)
-  const isPartitioned = useView(({ diagram }) =>
-    Object.values(diagram.faults).some(({ fault, target }) => fault === 'partition' && target === name),
-  )
+  const machine = useView(({ application }) => application?.machines[name])
+  const { isIsolated = false, unreachablePeers = [], isReservedForControlPlane = false } = machine ?? {}
   const stoppedProcess = useView(({ diagram }) =>
     Object.values(diagram.processes).find(
       (process) => process.host === name && (!process.up || process.frozen),
@@ -115,7 +112,7 @@ function useNodeStatus(name: string): {
   const isDockerHost = host?.role === 'docker'
   const problems = [
     !isUp && texts.poweredOff,
-    isUp && isPartitioned && texts.partitioned,
+    isUp && isIsolated && texts.partitioned,
     ...unreachablePeers.map(viewTexts.cannotReach),
     isDockerHost && texts.noCluster,
     !isDockerHost && node === undefined && texts.notInCluster,
@@ -130,13 +127,7 @@ function useNodeStatus(name: string): {
       ...(unreachablePeers.length > 0 ? [texts.partitioned] : []),
     ]
     // A control plane node is still healthy if its taint is the only entry in `problems`.
-    const isHealthy =
-      isUp &&
-      node?.ready === 'True' &&
-      node.acceptedPods === 'tolerant' &&
-      host?.role === 'control-plane' &&
-      !node.unschedulable &&
-      problems.length === 1
+    const isHealthy = isReservedForControlPlane && problems.length === 1
     return {
       labelCandidates: [problems.slice(0, 2).join(' · '), ...problems.slice(0, 1), ...shortForms],
       isHealthy,

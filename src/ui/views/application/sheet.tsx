@@ -17,7 +17,6 @@ import { GridHeader } from './grid-header.tsx'
 import { GridRow } from './grid-row.tsx'
 import { Lanes } from './lanes.tsx'
 import type { Column, Grid, NamespaceRegion } from './layout/grid.ts'
-import { useUnreachablePeers } from './network-partitions.ts'
 import { getRequestRoute } from './request-routes.ts'
 import { applicationTexts } from './texts.ts'
 
@@ -145,7 +144,9 @@ function NodeColumn({
     getNodeAppearance(diagram.hosts[node]?.up !== false, diagram.nodes[node]),
   )
   const subjectClass = useSubjectClass()
-  const isPartitioned = useUnreachablePeers(node).includes(next?.node ?? '')
+  const isPartitioned = useView(
+    ({ application }) => application?.machines[node]?.unreachablePeers.includes(next?.node ?? '') === true,
+  )
   const height = columnsBottom - y
   const partitionX = (column.x + column.width + (next?.x ?? 0)) / 2
   const barrier = { '--barrier-y': units(headerBottom - y - 1) }

@@ -22,6 +22,7 @@ import type { DiagramSpace } from './use-diagram-space.ts'
 
 const EMPTY_APPLICATION: ApplicationView = {
   zones: {},
+  machines: {},
   workloads: [],
   services: [],
   entryPoints: [],

@@ -140,6 +140,15 @@ test('in a large application, a caller is above the Service that it references',
   expect(serviceStates().slice(0, 2)).toEqual(['web answers', 'cart down'])
 })
 
+test('a partition isolates only the node that it targets', async () => {
+  await client.call('fault', { fault: 'partition', target: 'node-2' })
+  await advanceSeconds(1)
+  expect(readLatestView(client).application?.machines).toMatchObject({
+    'node-1': { isIsolated: false },
+    'node-2': { isIsolated: true, unreachablePeers: [], isReservedForControlPlane: false },
+  })
+})
+
 test('shortens a long name by removing the shared prefix first, then the middle', () => {
   const prefix = findSharedPrefix(['harbor-prod-core', 'harbor-prod-jobservice', 'harbor-prod-registry'])
   expect(shortenName('harbor-prod-registry', prefix, 200, 13)).toBe('harbor-prod-registry')
