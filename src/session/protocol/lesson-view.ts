@@ -94,6 +94,8 @@ export interface AnimationHop {
     /** True for the request that opens a watch. */
     readonly opensWatch?: true
   }[]
+  /** The distinct ends of the first route, such as `kube-scheduler` or `Pod web`. Absent for a wait. */
+  readonly endpointNames?: readonly string[]
   /** The number of messages of one kind that this hop stands for. */
   readonly count: number
   /**

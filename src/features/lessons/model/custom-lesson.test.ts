@@ -142,6 +142,7 @@ test('a step in the Architecture view shows each watch event that its command ca
     const event = branch.recording.event(index)
     if (event?.type === 'watch' && branch.isFollowed(index)) sentEvents.add(describeEvent(event.seq))
   }
+  expect(animation.hops.flatMap(({ endpointNames = [] }) => endpointNames)).toContain('kube-apiserver')
   const animatedEvents = animation.hops.flatMap(({ routes }) =>
     routes.flatMap(({ seq, watchEvent }) => (watchEvent ? [describeEvent(seq)] : [])),
   )

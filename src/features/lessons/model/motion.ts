@@ -12,6 +12,7 @@ import { getWaitLabel } from '../../../session/projections/hop-labels.ts'
 import type { AnimationHop, HopEndpoint, StepAnimation } from '../../../session/protocol/lesson-view.ts'
 import { toDecisionView } from '../../../session/readers/inspector/decisions.ts'
 import { watchLabel } from '../../../session/readers/walkthroughs/trace/messages.ts'
+import { shortName } from '../../../session/shared/names.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import type { Delivery, Message } from '../../../simulator/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../../simulator/trace.ts'
@@ -180,6 +181,12 @@ const isProbe = (event: TraceEvent | undefined): event is RecordedEvent & { read
 
 type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }
 
+/** Names a control plane process by its component, and a node's network by the node. */
+function formatEndpoint(id: string): string {
+  if (id.startsWith('pods/')) return `Pod ${shortName(id)}`
+  return id.startsWith('kube-') ? processKind(id) : id.replace(/\/cni$/, '')
+}
+
 function buildHop(
   recording: Recording,
   { events, label, count }: EventGroup,
@@ -198,6 +205,8 @@ function buildHop(
     routes.set(`${from} ${to}`, route)
   }
   const [first] = events
+  const [firstRoute] = routes.values()
+  const endpoints = firstRoute === undefined ? [] : [firstRoute.from, firstRoute.to]
   const classifyHop = (): AnimationHop['kind'] => {
     if (isProbe(first)) return 'probe'
     if (first === undefined || !isMessage(first)) return 'work'
@@ -206,6 +215,7 @@ function buildHop(
   return {
     label,
     routes: [...routes.values()],
+    endpointNames: [...new Set(endpoints.map(formatEndpoint))],
     count,
     kind: classifyHop(),
     milestone: milestoneEvent === undefined ? null : (milestones.get(milestoneEvent.seq) ?? null),

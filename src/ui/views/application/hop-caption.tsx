@@ -10,20 +10,10 @@ export function HopCaption() {
   const translate = useTranslate()
   const hop = useMotion(findHopAt)
   const isMoving = useView(({ lesson }) => lesson?.phase === 'moving')
-  const [route] = hop?.routes ?? []
   if (hop === null || !isMoving) return null
-  // For example, `kube-scheduler-1` is looked up as `kube-scheduler`, and `pods/default/web` becomes `Pod web`.
-  const getDisplayName = (id: string): string => {
-    const kind = id.startsWith('kube-')
-      ? id.replace(/-\d+$/, '')
-      : id.replace(/^pods\/[^/]+\//, 'Pod ').replace(/\/cni$/, '')
-    return shortNames[kind] ?? kind
-  }
-  const endpointNames =
-    route === undefined || hop.kind === 'wait' ? [] : [...new Set([route.from, route.to].map(getDisplayName))]
   return (
     <p className="grid-caption" aria-hidden="true">
-      <span>{endpointNames.join(' → ')}</span>
+      <span>{hop.endpointNames?.map((name) => shortNames[name] ?? name).join(' → ')}</span>
       <b>{translate(hop.label)}</b>
     </p>
   )
