@@ -31,7 +31,7 @@ test('ingress: a rule has no effect until a controller implements it', async () 
   ])
 })
 
-test('network-policy: only observed calls get a lane, unless the current policies would change their outcome', async () => {
+test('network-policy: only observed calls get an arrow, unless the current policies would change their outcome', async () => {
   const viewAt = await openGridLesson('network-policy')
   expect(formatCalls(await viewAt('anyone'))).toEqual(['guest api seen'])
   expect(formatCalls(await viewAt('policy'))).toEqual([])

@@ -46,13 +46,13 @@ function LegendSymbol({ entry }: { readonly entry: LegendEntry }) {
   )
 }
 
-export function Legend({ grid: { rows, lanes } }: { readonly grid: Grid }) {
+export function Legend({ grid: { rows, arrows } }: { readonly grid: Grid }) {
   const texts = useTexts(applicationTexts).legend
   const pods = rows.flatMap((row) => row.pods)
   const visibleEntries = new Set<string | undefined>([
     ...rows.map(({ service }) => service?.appearance).filter((appearance) => appearance !== 'starting'),
     ...pods.map(({ variant, appearance }) => (variant === 'count' ? variant : appearance)),
-    ...lanes.map(({ isReferenceOnly }) => (isReferenceOnly ? 'named' : 'calls')),
+    ...arrows.map(({ isReferenceOnly }) => (isReferenceOnly ? 'named' : 'calls')),
   ])
   return (
     <p className="grid-legend" aria-hidden="true">

@@ -1,4 +1,4 @@
-// Computes the route of a request through the grid, along lanes (arrows from a caller to a Service) and wires
+// Computes the route of a request through the grid, along arrows (from a caller to a Service) and wires
 // (from a Service to its Pods). A line key identifies the grid row of a workload or Service.
 
 import type { RequestView } from '../../../session/protocol/views.ts'
@@ -7,22 +7,22 @@ import type { Grid, Point } from './layout/grid.ts'
 import { CLIENTS } from './layout/grid.ts'
 
 function getConnectionPoints(
-  { lanes, wireStarts, rows }: Grid,
+  { arrows, wireStarts, rows }: Grid,
   from: string,
   to: string | undefined,
   uid: string | undefined,
 ): readonly Point[] {
   const start = wireStarts[to ?? '']
   if (start === undefined) return []
-  const lane = lanes.find(
+  const arrow = arrows.find(
     (candidate) =>
       candidate.from === from &&
       candidate.to === to &&
       !candidate.isReferenceOnly &&
       candidate.pods.length === 0,
   )
-  if (lane?.isDropped) return lane.points
-  const pointsToService = [...(lane?.points ?? []), start]
+  if (arrow?.isDropped) return arrow.points
+  const pointsToService = [...(arrow?.points ?? []), start]
   const wire = rows.flatMap(({ wires }) => wires).find(({ uids }) => uids.includes(uid ?? ''))
   return [...pointsToService, ...(wire?.points ?? [])]
 }
@@ -39,11 +39,11 @@ export function getRequestRoute(
   const entryLine = lineOfPod(firstPod) ?? grid.lineKeyById[service]
   const connections = [getConnectionPoints(grid, lineOfPod(pod) ?? CLIENTS, entryLine, uidOf(firstPod ?? ''))]
   if (via !== undefined && to !== null) {
-    const directLane = grid.lanes.find(
+    const directArrow = grid.arrows.find(
       ({ pods }) => pods[0] === (uidOf(via.pod) ?? '') && pods[1] === uidOf(to.pod),
     )
     connections.push(
-      directLane?.points ?? getConnectionPoints(grid, entryLine ?? '', lineOfPod(to.pod), uidOf(to.pod)),
+      directArrow?.points ?? getConnectionPoints(grid, entryLine ?? '', lineOfPod(to.pod), uidOf(to.pod)),
     )
   }
   return connections.filter(({ length }) => length > 1)

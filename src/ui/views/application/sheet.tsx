@@ -1,4 +1,4 @@
-// Renders a computed layout, with nodes, namespaces and traffic arrows (lanes) in the background and the
+// Renders a computed layout, with nodes, namespaces and call arrows in the background and the
 // table of rows in front.
 
 import { lazy, memo, Suspense } from 'react'
@@ -13,9 +13,9 @@ import { memoizeLast } from '../../store/memoize-last.ts'
 import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { toBoxStyle, units } from './box-style.ts'
+import { CallArrows } from './call-arrows.tsx'
 import { GridHeader } from './grid-header.tsx'
 import { GridRow } from './grid-row.tsx'
-import { Lanes } from './lanes.tsx'
 import type { Column, Grid, NamespaceRegion } from './layout/grid.ts'
 import { getRequestRoute } from './request-routes.ts'
 import { applicationTexts } from './texts.ts'
@@ -82,7 +82,7 @@ export const Sheet = memo(function Sheet({ grid, onToggleNamespace }: SheetProps
             {regions.map((region) => (
               <Region key={region.id} region={region} />
             ))}
-            <Lanes grid={grid} />
+            <CallArrows grid={grid} />
             <AnimatedClients
               size={grid.preset.size === 'XS' ? 'small' : 'medium'}
               scale={grid.scale}

@@ -1,16 +1,16 @@
 // Lays out the Application view vertically, given its horizontal layout (the `Frame`). Stacks the lines
-// namespace by namespace, then adds the clients and the call arrows (lanes). A line is a Service with its
+// namespace by namespace, then adds the clients and the call arrows. A line is a Service with its
 // workloads, or a workload without a Service.
 
 import { groupBy } from '../../../../session/shared/group-by.ts'
 import { bottom, center, right } from '../../../drawing/shapes/geometry.ts'
+import { TRUNK_X } from './arrow-plan.ts'
+import { layOutArrows } from './call-arrows.ts'
 import { TARGET_SIZE } from './cells.ts'
 import { CLIENTS_HEIGHT, layOutDockerSide } from './docker-side.ts'
 import type { Frame } from './frame.ts'
 import type { Box, Clients, Figure, NamespaceRegion, PlacedPod, Row } from './grid.ts'
 import { EMPTY_ROW, sum } from './grid.ts'
-import { TRUNK_X } from './lane-plan.ts'
-import { layOutLanes } from './lanes.ts'
 import type { PlacedLine } from './line-block.ts'
 import { placeLine } from './line-block.ts'
 import { isBare, isExistingPod, itemsOf } from './lines.ts'
@@ -97,7 +97,7 @@ function buildNamespaceRow(frame: Frame, section: Section, top: number): Row {
   }
 }
 
-/** Lanes to and from the lines of a collapsed namespace attach to its header. */
+/** Arrows to and from the lines of a collapsed namespace attach to its header. */
 const collapsedLine = (box: Box): PlacedLine => ({
   rows: [],
   serviceBox: box,
@@ -269,7 +269,7 @@ export function layOutFigure(frame: Frame): Figure {
     columns: frame.columns,
     regions,
     rows,
-    lanes: layOutLanes(frame, placedLines, clients),
+    arrows: layOutArrows(frame, placedLines, clients),
     wireStarts: Object.fromEntries(
       [...placedLines].map(([key, { serviceBox, incoming }]) => [
         key,

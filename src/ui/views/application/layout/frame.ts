@@ -1,10 +1,12 @@
 // Plans the horizontal layout (the frame) of the Application view. From left to right: the Docker host, the
-// call arrows (lanes), the entry points and NetworkPolicies (network cards), the Services if they are inline,
+// call arrows, the entry points and NetworkPolicies (network cards), the Services if they are inline,
 // the workload titles (owners) and the node columns. A `Line` is a Service with its workloads, or a workload
 // without a Service.
 
 import type { Size } from '../../../design/use-size.ts'
 import { clamp } from '../../../drawing/shapes/geometry.ts'
+import type { ArrowPlan } from './arrow-plan.ts'
+import { planArrows } from './arrow-plan.ts'
 import type { ColumnSize, NodePlan } from './columns.ts'
 import {
   getFullColumnSize,
@@ -18,8 +20,6 @@ import {
 import { CLIENTS_HEIGHT, computeDockerSideWidth } from './docker-side.ts'
 import type { Figure } from './grid.ts'
 import { CLIENTS, sum } from './grid.ts'
-import type { LanePlan } from './lane-plan.ts'
-import { planLanes } from './lane-plan.ts'
 import type { Line, Outline } from './lines.ts'
 import { isBare } from './lines.ts'
 import type { Metrics, Preset } from './presets.ts'
@@ -43,7 +43,7 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
   readonly metrics: Metrics
   readonly isDense: boolean
   readonly sections: readonly Section[]
-  readonly lanes: LanePlan
+  readonly arrows: ArrowPlan
   /**
    * Where the clients' label is drawn: in the header (`corner`) or next to the only Service that they call
    * (`adjacent`). Null if there are no clients.
@@ -61,7 +61,7 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
   readonly reservedWidth: number
 }
 
-/** These gaps leave space for the bends of lanes and wires. */
+/** These gaps leave space for the bends of arrows and wires. */
 const NETWORK_CARD_GAP = 18
 const SERVICE_GAP = { L: 26, M: 26, S: 14, XS: 14 }
 const MAX_NETWORK_CARD_WIDTH = 200
@@ -220,7 +220,7 @@ export function planFrame(
   const isAdjacent = clientLinkCount === 1 && !isInline && !showsNetworkCards && sideWidth === 0
   const labelPosition = isAdjacent ? 'adjacent' : 'corner'
   const clientsPosition = clientLinkCount === 0 ? null : labelPosition
-  const lanes = planLanes(scene, outline, sections, {
+  const arrows = planArrows(scene, outline, sections, {
     isDense,
     showsNetworkCards,
     hasTrunk: clientsPosition === 'corner',
@@ -235,10 +235,10 @@ export function planFrame(
           MAX_NETWORK_CARD_WIDTH,
         )
       : metrics.networkCard.width
-  const networkColumn = { x: sideWidth + lanes.width, width: showsNetworkCards ? networkCardWidth : 0 }
+  const networkColumn = { x: sideWidth + arrows.width, width: showsNetworkCards ? networkCardWidth : 0 }
   const left = networkColumn.x + (showsNetworkCards ? networkColumn.width + NETWORK_CARD_GAP : 0)
-  // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into a lane.
-  const spanningInset = lanes.width > 0 ? 2 * OWNER_GAP : OWNER_GAP
+  // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into an arrow.
+  const spanningInset = arrows.width > 0 ? 2 * OWNER_GAP : OWNER_GAP
 
   const layOutWithWidths = ({ service, owner, column }: Widths) => {
     const ownerX = left + (service > 0 ? service + SERVICE_GAP[preset.size] : 0)
@@ -289,7 +289,7 @@ export function planFrame(
     metrics,
     isDense,
     sections,
-    lanes,
+    arrows,
     clientsPosition,
     sideWidth,
     networkColumn,

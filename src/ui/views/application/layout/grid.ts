@@ -231,7 +231,7 @@ export interface Column {
 export const CLIENTS = 'clients'
 
 /** An arrow that shows network requests from a workload or external clients to a Service or workload. */
-export interface Lane {
+export interface CallArrow {
   readonly id: string
   /** `from` and `to` are the line keys of the caller and the callee. `from` may be `CLIENTS`. */
   readonly from: string
@@ -251,8 +251,8 @@ export interface Lane {
 export interface Clients {
   readonly box: Box
   /**
-   * The line from the clients' label to the bottom of the header, where the clients' lanes begin. Null if the
-   * label is next to the Service.
+   * The line from the clients' label to the bottom of the header, where the clients' arrows begin. Null if
+   * the label is next to the Service.
    */
   readonly trunk: Box | null
   /** The badge for the first entry point of external traffic, such as an Ingress. Null if none is shown. */
@@ -294,8 +294,8 @@ export interface Figure {
   readonly columns: readonly Column[]
   readonly regions: readonly NamespaceRegion[]
   readonly rows: readonly Row[]
-  readonly lanes: readonly Lane[]
-  /** The point at which requests pass from a lane to a wire, by line key. */
+  readonly arrows: readonly CallArrow[]
+  /** The point at which requests pass from an arrow to a wire, by line key. */
   readonly wireStarts: Readonly<Record<string, Point>>
   readonly clients: Clients | null
   readonly dockerSide: DockerSide | null

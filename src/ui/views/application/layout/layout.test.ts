@@ -98,15 +98,15 @@ const crosses = (a: Point, b: Point, { x, y, width, height }: Box): boolean =>
  * Compares the wires from each Service with its endpoints. A branch is the wire to one Pod, and that Pod is
  * identified by its coordinates rather than by the wire's metadata.
  */
-function findWiringErrors({ rows, lanes }: Grid, { application }: View): readonly string[] {
+function findWiringErrors({ rows, arrows }: Grid, { application }: View): readonly string[] {
   const podShapes = rows.flatMap(({ pods }) => pods)
   const boxes = podShapes.map(({ accessibleName: name, box }) => ({ name, box }))
   const findCrossedBoxes = (routes: readonly { readonly points: readonly Point[] }[]) =>
     boxes.filter(({ box }) =>
       routes.some(({ points }) => points.slice(1).some((to, index) => crosses(points[index]!, to, box))),
     )
-  const laneErrors = findCrossedBoxes(lanes).map(({ name }) => `a lane crosses ${name}`)
-  return laneErrors.concat(
+  const arrowErrors = findCrossedBoxes(arrows).map(({ name }) => `an arrow crosses ${name}`)
+  return arrowErrors.concat(
     rows.flatMap(({ id, wires, pods }) => {
       const { services: [firstServiceId] = [] } = application!.workloads.find(({ key }) => key === id) ?? {}
       const { endpoints = [] } = application!.services.find((service) => service.id === firstServiceId) ?? {}

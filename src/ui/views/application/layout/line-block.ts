@@ -1,7 +1,6 @@
 // Lays out one `Line`: a Service with its workloads, or a workload without a Service. This includes the
 // workloads' rows, the wires from the Service to its Pods, the network cards (entry points and
-// NetworkPolicies) and the details of a selected row. A lane is the arrow of a call, and a tier is one
-// horizontal row of Pod cards.
+// NetworkPolicies) and the details of a selected row. A tier is one horizontal row of Pod cards.
 
 import { bottom, center, right } from '../../../drawing/shapes/geometry.ts'
 import { OWNER_GAP } from './columns.ts'
@@ -50,8 +49,8 @@ const MIN_ALIGNED_OWNER_WIDTH = 170
 const MEMBER_INDENT = 22
 /** In the spanning arrangement, the wires share a horizontal bus between the Pods and the Service below them. */
 const BUS = { marginAbove: 10, marginBelow: 8, inset: 22 }
-/** The distance from the top of the Pods to an outgoing lane that passes above the Service. */
-const OUTGOING_LANE_INSET = 9
+/** The distance from the top of the Pods to an outgoing arrow that passes above the Service. */
+const OUTGOING_ARROW_INSET = 9
 const SHARED_ANCHOR_OFFSET = 5
 const DETAILS_MARGIN = { top: 6, bottom: 4 }
 
@@ -133,7 +132,7 @@ function placeService(frame: Frame, line: Line, top: number, { rows, end, overha
     firstRow.row.ownerCard === null
       ? y + (tierHeight - height) / 2
       : firstRow.row.y + Math.floor((rowPitch - height) / 2) - 2
-  // Beside full-size Pods, the card leaves room above it for the lane of an outgoing call.
+  // Beside full-size Pods, the card leaves room above it for the arrow of an outgoing call.
   const box = {
     x,
     y: isDense ? denseY : y + tierHeight + 8 - height,
@@ -167,7 +166,7 @@ function findOutgoingAnchor(
   const { y, height } = caller.firstTier
   const isAboveService = frame.preset.arrangement === 'inline' && serviceBox !== null
   const x = title?.box.x ?? Math.min(frame.width, ...pods.map(({ box }) => box.x))
-  return { x, y: y + (isAboveService ? OUTGOING_LANE_INSET : height / 2) }
+  return { x, y: y + (isAboveService ? OUTGOING_ARROW_INSET : height / 2) }
 }
 
 /**
@@ -180,10 +179,10 @@ function placeNetworkCards(
   top: number,
   anchors: Pick<PlacedLine, 'incoming' | 'outgoing'>,
 ) {
-  const { scene, lanes, networkColumn, metrics } = frame
+  const { scene, arrows, networkColumn, metrics } = frame
   const size = { titleSize: metrics.networkCard.titleSize, textSize: TEXT_SIZE }
   const candidates =
-    networkColumn.width === 0 ? [] : buildCardSlots(scene, line, lanes.links, networkColumn.width, size)
+    networkColumn.width === 0 ? [] : buildCardSlots(scene, line, arrows.links, networkColumn.width, size)
   const stack = candidates.some((slot) => slot.card !== null) ? candidates : []
   const alignedIndex = Math.max(
     0,
@@ -193,7 +192,7 @@ function placeNetworkCards(
   const anchorY = (alignedSlot?.direction === 'Ingress' ? anchors.incoming : anchors.outgoing).y
   const heightAbove =
     sum(stack.slice(0, alignedIndex).map(({ height }) => height + NETWORK_CARD_GAP)) +
-    (alignedSlot?.laneY ?? 0)
+    (alignedSlot?.arrowY ?? 0)
   let y = Math.max(top, anchorY - heightAbove)
   const slots = stack.map((slot) => {
     const placedSlot = { ...slot, y }
@@ -218,11 +217,11 @@ function placeNetworkCards(
 }
 
 function placeClients(
-  { clientsPosition, lanes, preset, width }: Frame,
+  { clientsPosition, arrows, preset, width }: Frame,
   line: Line,
   serviceBox: Box | null,
 ): Box | null {
-  const isCalled = lanes.links.some(({ from, to }) => from === CLIENTS && to === line.key)
+  const isCalled = arrows.links.some(({ from, to }) => from === CLIENTS && to === line.key)
   if (clientsPosition !== 'adjacent' || !isCalled || serviceBox === null) return null
   const { height, arrowLength } = CLIENTS_LABEL
   if (preset.arrangement === 'stacked')
@@ -232,7 +231,7 @@ function placeClients(
 }
 
 export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'left'>): PlacedLine {
-  const { scene, outline, preset, lanes, isDense, rowPitch } = frame
+  const { scene, outline, preset, arrows, isDense, rowPitch } = frame
   const { service } = line
   const top = Math.max(options.top, options.minBandTop)
   const startsWithService = hasServiceRow(frame, line) && preset.arrangement === 'inline'
@@ -254,11 +253,11 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
       ? routeWiresFromLeft(service, pods, leadPoints)
       : routeWiresFromBelow(service, pods, allPods, leadPoints, frame.columns)
   }
-  const hasOutgoingCalls = lanes.links.some(({ from }) => from === line.key)
-  const isCalled = lanes.links.some(({ to }) => to === line.key)
+  const hasOutgoingCalls = arrows.links.some(({ from }) => from === line.key)
+  const isCalled = arrows.links.some(({ to }) => to === line.key)
   const exit = findOutgoingAnchor(frame, line, placedRows.rows, serviceBox)
   const entry = serviceBox === null ? exit : { x: serviceBox.x, y: center(serviceBox).y }
-  // Offset the incoming and outgoing lanes if they would otherwise share an anchor.
+  // Offset the incoming and outgoing arrows if they would otherwise share an anchor.
   const offset = hasOutgoingCalls && isCalled && entry.y === exit.y ? SHARED_ANCHOR_OFFSET : 0
   const anchors = { incoming: { ...entry, y: entry.y - offset }, outgoing: { ...exit, y: exit.y + offset } }
   const { slots, networkCards, cardsBottom } = placeNetworkCards(frame, line, top, anchors)

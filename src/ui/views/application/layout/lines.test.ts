@@ -72,9 +72,9 @@ test('a Service that has never had an endpoint is starting rather than down', as
 
 test('a reference in the configuration is a dotted arrow, and each Pod is an endpoint of its own Service', async () => {
   await advanceSeconds(30)
-  const { rows, lanes, columns } = currentGrid()
+  const { rows, arrows, columns } = currentGrid()
   expect(serviceStates()).toEqual(['cart answers', 'web answers', 'lonely idle'])
-  expect(lanes).toMatchObject([
+  expect(arrows).toMatchObject([
     { from: 'services/default/web', to: 'services/default/cart', isReferenceOnly: true },
   ])
   const nodes = rows.map(({ pods }) =>
@@ -106,7 +106,7 @@ test('a node failure takes its Service down immediately, while a Service that on
   await client.call('fault', { fault: 'host-down', target: 'node-1' })
   await advanceSeconds(1)
   expect(serviceStates()).toEqual(['cart down', 'web answers', 'lonely idle'])
-  expect(currentGrid().lanes).toMatchObject([{ isFailing: false }])
+  expect(currentGrid().arrows).toMatchObject([{ isFailing: false }])
 })
 
 test('the forecast shows the replacement in the same row', async () => {

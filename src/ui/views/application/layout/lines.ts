@@ -52,7 +52,7 @@ export interface Line {
   readonly isPlaceholder?: true
 }
 
-/** A call between two lines, which the layout draws as an arrow (a `Lane`). */
+/** A call between two lines, which the layout draws as a `CallArrow`. */
 export interface Link {
   /** The keys of two lines. `from` may be `CLIENTS`. */
   readonly from: string

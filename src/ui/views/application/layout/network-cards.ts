@@ -21,7 +21,7 @@ export interface CardSlot {
   readonly direction: 'Ingress' | 'Egress'
   readonly height: number
   /** The y coordinate at which the arrow of an allowed call crosses the slot. */
-  readonly laneY: number
+  readonly arrowY: number
   /** The y coordinate at which the arrow of a dropped call ends. */
   readonly droppedY: number
   readonly card: Omit<NetworkCard, 'box'> | null
@@ -39,7 +39,7 @@ const LINE_HEIGHT = 1.25
 /** The part of a policy card below the opening, where dropped calls end. */
 const STATUS_HEIGHT_EM = 2.5
 /** A slot without a network card keeps its arrow clear of the neighboring cards. */
-const EMPTY_SLOT = { height: 12, laneY: 6, droppedY: 0, card: null }
+const EMPTY_SLOT = { height: 12, arrowY: 6, droppedY: 0, card: null }
 
 const isIsolated = ({ members }: Line): boolean =>
   members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null)
@@ -87,7 +87,7 @@ function buildEntryPointSlot(
     policy: null,
   } as const
   const carries = (link: Link): boolean => link.entryPoint === entryPoint
-  return { direction: 'Ingress', height, laneY: height / 2, droppedY: 0, card, carries }
+  return { direction: 'Ingress', height, arrowY: height / 2, droppedY: 0, card, carries }
 }
 
 interface PolicyEffects {
@@ -148,7 +148,7 @@ function buildPolicySlot(
     isSubject: isSubject(scene, 'networkpolicy', ...policies.map(({ name }) => name)),
     policy: { rules: lines, openingY, status },
   } as const
-  return { direction, height, laneY: openingY, droppedY: height - textSize - 1, card }
+  return { direction, height, arrowY: openingY, droppedY: height - textSize - 1, card }
 }
 
 function listDroppedPeers(

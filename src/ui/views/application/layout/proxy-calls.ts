@@ -1,12 +1,12 @@
 // Routes a proxy's calls directly from Pod to Pod, because an Ingress controller only uses a Service to
-// discover its endpoints. To avoid other Pods, the call arrows (lanes) run in the gaps between columns and
+// discover its endpoints. To avoid other Pods, the call arrows run in the gaps between columns and
 // just above their target.
 
 import { center, right } from '../../../drawing/shapes/geometry.ts'
-import type { Column, Lane, PlacedPod, Point, Row } from './grid.ts'
+import type { CallArrow, Column, PlacedPod, Point, Row } from './grid.ts'
 import type { Link } from './lines.ts'
 
-/** How far a lane stays from the top of its target Pod and from the right edge of a column. */
+/** How far an arrow stays from the top of its target Pod and from the right edge of a column. */
 const CLEARANCE = { pod: 4, column: 3 }
 
 function routeBetweenPods(columns: readonly Column[], from: PlacedPod, to: PlacedPod): readonly Point[] {
@@ -27,15 +27,15 @@ function routeBetweenPods(columns: readonly Column[], from: PlacedPod, to: Place
 }
 
 /**
- * One lane from each running Pod of the proxy to each endpoint of the Service.
- * @returns null if a Pod shares its cell, because the lane could cross its neighbor
+ * One arrow from each running Pod of the proxy to each endpoint of the Service.
+ * @returns null if a Pod shares its cell, because the arrow could cross its neighbor
  */
-export function buildProxyLanes(
+export function buildProxyArrows(
   link: Link,
   columns: readonly Column[],
   proxyRows: readonly Row[],
   serviceRows: readonly Row[],
-): readonly Lane[] | null {
+): readonly CallArrow[] | null {
   const hasSharedCell = ({ pods }: Row): boolean =>
     new Set(pods.map(({ column }) => column)).size < pods.length
   if ([...proxyRows, ...serviceRows].some(hasSharedCell)) return null

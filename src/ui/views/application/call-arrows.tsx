@@ -1,33 +1,32 @@
-// Draws the lanes, which are the traffic arrows in the grid's margin, and the calls from a proxy. A solid
-// lane is an observed or declared call, and a dotted lane is only a reference in configuration. Only solid
-// lanes turn red on failure.
+// Draws the call arrows in the grid's margin and from a proxy. A solid arrow is an observed or declared call,
+// and a dotted arrow is only a reference in configuration. Only solid arrows turn red on failure.
 
 import { buildArrowHead, buildRoundedPath } from '../../drawing/shapes/geometry.ts'
 import { toBoxStyle, units } from './box-style.ts'
-import type { Grid, Lane } from './layout/grid.ts'
+import type { CallArrow, Grid } from './layout/grid.ts'
 import { CLIENTS } from './layout/grid.ts'
 
 /**
- * Lanes from the same caller partly overlap. Healthy lanes are drawn last, so that the shared segment has
+ * Arrows from the same caller partly overlap. Healthy arrows are drawn last, so that the shared segment has
  * their color.
  */
-function getDrawOrder({ isDimmed, isReferenceOnly, isFailing }: Lane): number {
+function getDrawOrder({ isDimmed, isReferenceOnly, isFailing }: CallArrow): number {
   if (isDimmed) return 0
   if (isReferenceOnly) return 1
   return isFailing ? 2 : 3
 }
 
-export function Lanes({ grid: { lanes, width, height, preset } }: { readonly grid: Grid }) {
-  const arrowSize = preset.size === 'XS' ? 7 : 9
+export function CallArrows({ grid: { arrows, width, height, preset } }: { readonly grid: Grid }) {
+  const headSize = preset.size === 'XS' ? 7 : 9
   return (
     <>
       <svg
-        className="grid-lanes"
+        className="grid-arrows"
         viewBox={`0 0 ${width} ${height}`}
         style={toBoxStyle({ x: 0, y: 0, width, height })}
         aria-hidden="true"
       >
-        {lanes
+        {arrows
           .toSorted((a, b) => getDrawOrder(a) - getDrawOrder(b))
           .map(({ id, from, points, isReferenceOnly, isFailing, isDimmed, isDropped }) => {
             const [first, secondToLast, last] = [points[0], points.at(-2), points.at(-1)]
@@ -39,25 +38,25 @@ export function Lanes({ grid: { lanes, width, height, preset } }: { readonly gri
                 data-tone={isFailing ? 'bad' : 'plain'}
                 data-dim={isDimmed}
               >
-                <path className="grid-lane" d={buildRoundedPath(points, arrowSize + 2)} />
-                {from === CLIENTS ? null : <circle cx={first.x} cy={first.y} r={arrowSize / 2.4} />}
+                <path className="grid-arrow" d={buildRoundedPath(points, headSize + 2)} />
+                {from === CLIENTS ? null : <circle cx={first.x} cy={first.y} r={headSize / 2.4} />}
                 {isDropped ? (
                   <g transform={`translate(${last.x} ${last.y}) scale(0.9)`}>
                     <circle r="11" />
                     <path className="grid-cross" d="M-4.500-4.500 4.500 4.500M4.500-4.500-4.500 4.500" />
                   </g>
                 ) : (
-                  <path d={buildArrowHead(secondToLast, last, arrowSize)} />
+                  <path d={buildArrowHead(secondToLast, last, headSize)} />
                 )}
               </g>
             )
           })}
       </svg>
-      {lanes.map(({ id, label, isFailing }) =>
+      {arrows.map(({ id, label, isFailing }) =>
         label === null ? null : (
           <b
             key={id}
-            className="grid-lane-label"
+            className="grid-arrow-label"
             data-tone={isFailing ? 'bad' : 'plain'}
             style={{ left: units(label.position.x), top: units(label.position.y) }}
           >

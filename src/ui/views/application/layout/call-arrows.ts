@@ -1,16 +1,16 @@
-// Routes the lanes, which are the arrows that represent calls (links). A lane leaves its caller to the left,
-// runs along a vertical track in the margin, passes through the callee's network cards (entry point cards and
-// NetworkPolicy boundaries) and ends at the callee's Service. Callers and callees are lines: a Service with its
-// workloads, or a workload without a Service.
+// Routes the arrows that represent calls (links). An arrow leaves its caller to the left, runs along a
+// vertical track in the margin, passes through the callee's network cards (entry point cards and
+// NetworkPolicy boundaries) and ends at the callee's Service. Callers and callees are lines: a Service with
+// its workloads, or a workload without a Service.
 
 import { bottom, right } from '../../../drawing/shapes/geometry.ts'
+import { TIP_LENGTH, TRUNK_X } from './arrow-plan.ts'
 import type { Frame } from './frame.ts'
-import type { Clients, Lane, Point } from './grid.ts'
-import { ARROW_LENGTH, TRUNK_X } from './lane-plan.ts'
+import type { CallArrow, Clients, Point } from './grid.ts'
 import type { PlacedLine } from './line-block.ts'
 import type { Link } from './lines.ts'
 import { TEXT_SIZE } from './presets.ts'
-import { buildProxyLanes } from './proxy-calls.ts'
+import { buildProxyArrows } from './proxy-calls.ts'
 import { boldWidth } from './text-fit.ts'
 
 /** The distances from a network card at which a dropped call stops, and at which an allowed call turns. */
@@ -32,12 +32,15 @@ function routeThroughCard(
   if (slot === undefined) return [anchor]
   if (end === 'callee' && link.droppedBy === 'Ingress' && slot.card?.policy)
     return [{ x: networkColumn.x - CARD_CLEARANCE.dropped, y: slot.y + slot.droppedY }]
-  const y = slot.y + slot.laneY
+  const y = slot.y + slot.arrowY
   const x = networkColumn.x + networkColumn.width + CARD_CLEARANCE.turn
   return Math.abs(anchor.y - y) < 1 ? [anchor] : [anchor, { x, y: anchor.y }, { x, y }]
 }
 
-const createLane = ({ from, to, isReferenceOnly, isFailing }: Link, points: readonly Point[]): Lane => ({
+const createArrow = (
+  { from, to, isReferenceOnly, isFailing }: Link,
+  points: readonly Point[],
+): CallArrow => ({
   id: `${from} ${to}`,
   from,
   to,
@@ -50,29 +53,27 @@ const createLane = ({ from, to, isReferenceOnly, isFailing }: Link, points: read
   label: null,
 })
 
-/**
- * Builds the lane from an Ingress rule to the Service that it references. No requests travel along this lane.
- */
-function buildRuleLane(frame: Frame, link: Link, callee: PlacedLine): readonly Lane[] {
+/** Builds the arrow from an Ingress rule to the Service that it references. No requests travel along it. */
+function buildRuleArrow(frame: Frame, link: Link, callee: PlacedLine): readonly CallArrow[] {
   const slot = callee.slots.find(({ carries }) => carries(link))
   if (slot?.card == null) return []
-  const start = { x: frame.networkColumn.x + frame.networkColumn.width, y: slot.y + slot.laneY }
+  const start = { x: frame.networkColumn.x + frame.networkColumn.width, y: slot.y + slot.arrowY }
   return [
     {
-      ...createLane(link, [start, ...routeThroughCard(frame, callee, link, 'callee').toReversed()]),
+      ...createArrow(link, [start, ...routeThroughCard(frame, callee, link, 'callee').toReversed()]),
       isReferenceOnly: true,
       isFailing: false,
     },
   ]
 }
 
-/** Builds the lane from a clients' label that is below or to the right of its Service. */
-function buildAdjacentLane(link: Link, { box }: Clients, { serviceBox }: PlacedLine): readonly Lane[] {
+/** Builds the arrow from a clients' label that is below or to the right of its Service. */
+function buildAdjacentArrow(link: Link, { box }: Clients, { serviceBox }: PlacedLine): readonly CallArrow[] {
   if (serviceBox === null) return []
   if (box.y >= bottom(serviceBox)) {
     const x = box.x + CLIENTS_ICON.centerX
     return [
-      createLane(link, [
+      createArrow(link, [
         { x, y: box.y },
         { x, y: bottom(serviceBox) },
       ]),
@@ -80,7 +81,7 @@ function buildAdjacentLane(link: Link, { box }: Clients, { serviceBox }: PlacedL
   }
   const y = serviceBox.y + serviceBox.height / 2
   return [
-    createLane(link, [
+    createArrow(link, [
       { x: box.x - CLIENTS_ICON.margin, y },
       { x: right(serviceBox), y },
     ]),
@@ -88,14 +89,14 @@ function buildAdjacentLane(link: Link, { box }: Clients, { serviceBox }: PlacedL
 }
 
 /**
- * Places a label on the lane's first segment. Returns null in the dense preset, or if the segment is too
+ * Places a label on the arrow's first segment. Returns null in the dense preset, or if the segment is too
  * short.
  */
-function placeLaneLabel(
+function placeArrowLabel(
   { scene: { texts }, isDense, service }: Frame,
   link: Link,
   caller: PlacedLine,
-): Lane['label'] {
+): CallArrow['label'] {
   const callText = link.isFailing ? texts.callsFail : texts.calls
   const text = link.isReferenceOnly ? texts.referencedInConfig : callText
   const { x, y } = caller.outgoing
@@ -105,34 +106,34 @@ function placeLaneLabel(
     : null
 }
 
-export function layOutLanes(
+export function layOutArrows(
   frame: Frame,
   lines: ReadonlyMap<string, PlacedLine>,
   clients: Clients | null,
-): readonly Lane[] {
-  const { scene, outline, lanes, networkColumn, columns, isDense } = frame
+): readonly CallArrow[] {
+  const { scene, outline, arrows, networkColumn, columns, isDense } = frame
   const selectedKey = isDense ? outline.lineByKey.get(scene.expandedKey ?? '')?.key : undefined
   const hasPolicy = (key: string, direction: 'ingress' | 'egress'): boolean =>
     outline.lineByKey.get(key)?.members.some(({ workload }) => workload[direction] !== null) === true
   const labeledCallers = new Set<string>()
-  return lanes.links.flatMap((link): readonly Lane[] => {
+  return arrows.links.flatMap((link): readonly CallArrow[] => {
     const [caller, callee] = [lines.get(link.from), lines.get(link.to)]
     if (callee === undefined) return []
     // The external clients aren't a line, so `caller` is undefined for their calls.
-    if (caller === undefined && clients?.trunk === null) return buildAdjacentLane(link, clients, callee)
+    if (caller === undefined && clients?.trunk === null) return buildAdjacentArrow(link, clients, callee)
     // A call that a NetworkPolicy may drop has to pass the policy's boundary, in the margin.
     const isProxied =
       link.entryPoint !== null && !hasPolicy(link.from, 'egress') && !hasPolicy(link.to, 'ingress')
-    const directLanes =
+    const directArrows =
       caller && isProxied && networkColumn.width > 0
-        ? buildProxyLanes(link, columns, caller.rows, callee.rows)
+        ? buildProxyArrows(link, columns, caller.rows, callee.rows)
         : null
-    if (directLanes !== null) return [...directLanes, ...buildRuleLane(frame, link, callee)]
-    const arrowLength = networkColumn.width > 0 ? ARROW_LENGTH.withNetworkCards : ARROW_LENGTH.plain
+    if (directArrows !== null) return [...directArrows, ...buildRuleArrow(frame, link, callee)]
+    const tipLength = networkColumn.width > 0 ? TIP_LENGTH.withNetworkCards : TIP_LENGTH.plain
     const x =
       caller === undefined
         ? frame.sideWidth + TRUNK_X
-        : networkColumn.x - arrowLength - lanes.tracks.trackOf(link) * lanes.trackGap
+        : networkColumn.x - tipLength - arrows.tracks.trackOf(link) * arrows.trackGap
     const outgoing = caller === undefined ? [] : routeThroughCard(frame, caller, link, 'caller')
     const incoming = routeThroughCard(frame, callee, link, 'callee').toReversed()
     const track = [
@@ -140,11 +141,11 @@ export function layOutLanes(
       { x, y: incoming[0]?.y ?? 0 },
     ]
     const label =
-      caller === undefined || labeledCallers.has(link.from) ? null : placeLaneLabel(frame, link, caller)
+      caller === undefined || labeledCallers.has(link.from) ? null : placeArrowLabel(frame, link, caller)
     labeledCallers.add(link.from)
     return [
       {
-        ...createLane(link, [...outgoing, ...track, ...incoming]),
+        ...createArrow(link, [...outgoing, ...track, ...incoming]),
         isDimmed: selectedKey !== undefined && link.from !== selectedKey && link.to !== selectedKey,
         isDropped: networkColumn.width > 0 && link.droppedBy === 'Ingress',
         label,

@@ -1,6 +1,6 @@
-// Chooses the calls (links) that are drawn as arrows (lanes), and the width of the margin in which the lanes
-// run. A track is a vertical path in that margin, and the trunk is the track of the external clients. Network
-// cards are the shapes for entry points and NetworkPolicies.
+// Chooses the calls (links) that are drawn as arrows, and the width of the margin in which they run. A track
+// is a vertical path in that margin, and the trunk is the track of the external clients. Network cards are
+// the shapes for entry points and NetworkPolicies.
 
 import { groupBy } from '../../../../session/shared/group-by.ts'
 import type { Size } from '../../../design/use-size.ts'
@@ -43,7 +43,7 @@ function assignTracks(
   return { trackOf: (link) => tracks.get(groupOf(link)) ?? spansByTrack.length, count: spansByTrack.length }
 }
 
-export interface LanePlan {
+export interface ArrowPlan {
   /** The links that are drawn. */
   readonly links: readonly Link[]
   readonly tracks: Tracks
@@ -53,10 +53,10 @@ export interface LanePlan {
 }
 
 /**
- * The length of a lane's last segment, which must fit an arrowhead or the cross that indicates a dropped
+ * The length of an arrow's last segment, which must fit an arrowhead or the cross that indicates a dropped
  * call.
  */
-export const ARROW_LENGTH = { plain: 16, withNetworkCards: 26 }
+export const TIP_LENGTH = { plain: 16, withNetworkCards: 26 }
 /** The x coordinate of the clients' trunk within the margin. */
 export const TRUNK_X = 7
 const MAX_NARROW_WIDTH = 560
@@ -87,25 +87,25 @@ function chooseDenseLinks(
   return choices.find((choice) => assignTracks(choice, indexOf).count <= maxTracks) ?? []
 }
 
-interface LaneOptions {
+interface ArrowOptions {
   readonly isDense: boolean
   readonly showsNetworkCards: boolean
-  /** True if the clients' lanes come down from the header. */
+  /** True if the clients' arrows come down from the header. */
   readonly hasTrunk: boolean
   readonly availableSize: Size
 }
 
-export function planLanes(
+export function planArrows(
   scene: Scene,
   outline: Outline,
   sections: readonly Section[],
-  { isDense, showsNetworkCards, hasTrunk, availableSize }: LaneOptions,
-): LanePlan {
+  { isDense, showsNetworkCards, hasTrunk, availableSize }: ArrowOptions,
+): ArrowPlan {
   const indexes = new Map(
     sections.flatMap(({ visibleLines }) => visibleLines).map(({ key }, index) => [key, index]),
   )
   const indexOf = (key: string): number => indexes.get(key) ?? Number.NaN
-  // A call that an egress policy drops ends at the caller's NetworkPolicy card, so it needs no lane.
+  // A call that an egress policy drops ends at the caller's NetworkPolicy card, so it needs no arrow.
   const calls = outline.links.filter(
     ({ from, to, droppedBy }) =>
       indexes.has(from) && indexes.has(to) && !(showsNetworkCards && droppedBy === 'Egress'),
@@ -123,7 +123,7 @@ export function planLanes(
     isDense && outline.links.filter(({ from }) => from !== CLIENTS).length > defaultLinks.length
   const minTracks = hasHiddenCalls ? 2 : Number(scene.reservation?.calls === true)
   const trackCount = Math.max(minTracks, defaultTracks.count) + Number(hasTrunk)
-  const arrowLength = showsNetworkCards ? ARROW_LENGTH.withNetworkCards : ARROW_LENGTH.plain
+  const tipLength = showsNetworkCards ? TIP_LENGTH.withNetworkCards : TIP_LENGTH.plain
   return {
     links: [
       ...outline.links.filter(({ from }) => from === CLIENTS),
@@ -133,6 +133,6 @@ export function planLanes(
       ? defaultTracks
       : assignTracks(selectedLinks, indexOf, ({ from }) => (from === selectedKey ? 'outgoing' : 'incoming')),
     trackGap,
-    width: trackCount === 0 ? 0 : (hasTrunk ? TRUNK_X : 2) + (trackCount - 1) * trackGap + arrowLength,
+    width: trackCount === 0 ? 0 : (hasTrunk ? TRUNK_X : 2) + (trackCount - 1) * trackGap + tipLength,
   }
 }
