@@ -5,6 +5,9 @@ import type { Plugin } from 'vite'
 import { RELEASE } from '../../src/cluster/api/release.ts'
 import type { BuildInfo } from '../../src/ui/page/about/bug-report.ts'
 
+/** A path with at least two segments, such as `/owner/vitrine`. */
+const REPOSITORY_PATH = /^\/[^/]+\/[^/]/
+
 /**
  * @returns the URL without a trailing `/` or `.git`, or null if the input is empty
  * @throws if the input is not a plain HTTPS repository URL
@@ -16,7 +19,7 @@ export function parseRepository(input: string | undefined): string | null {
   if (
     url?.protocol !== 'https:' ||
     url.href !== url.origin + url.pathname ||
-    !/^\/[^/]+\/[^/]/.test(url.pathname)
+    !REPOSITORY_PATH.test(url.pathname)
   )
     throw new Error(
       'VITRINE_REPOSITORY must be a URL such as https://example.org/owner/vitrine, without a user, a query or a fragment.',
@@ -30,7 +33,8 @@ export const aboutModule = (repository = parseRepository(process.env.VITRINE_REP
     filter: { id: /\/src\/cluster\/api\/release\.ts\?about$/ },
     handler() {
       const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
-      const about: BuildInfo = { version, kubernetes: RELEASE.replace(/^v|\.\d+$/g, ''), repository }
+      const majorAndMinor = RELEASE.replace(/^v|\.\d+$/g, '')
+      const about: BuildInfo = { version, kubernetes: majorAndMinor, repository }
       return { code: `export default ${JSON.stringify(about)}\n`, map: null, moduleType: 'js' }
     },
   },

@@ -43,8 +43,9 @@ export const firstFrames = (includeLessons: boolean): Plugin => ({
       this.addWatchFile(file)
       const scenario = await readScenario(file)
       const { buildFirstFrame } = await loadFirstFrameModule()
-      const text = JSON.stringify(serializeFrame(buildFirstFrame(scenario, id.endsWith('?free-frame'))))
-      return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }
+      const isFreePlay = id.endsWith('?free-frame')
+      const literal = JSON.stringify(serializeFrame(buildFirstFrame(scenario, isFreePlay)))
+      return { code: `export default JSON.parse(${literal}, ${REVIVER})\n`, map: null, moduleType: 'js' }
     },
   },
 })

@@ -36,10 +36,8 @@ async function summarizeLesson(scenario: Scenario): Promise<LessonSummary> {
       ].join(' ')
       return estimateReadingMillis(fullText, language, false)
     })
-    return Math.max(
-      1,
-      Math.round([...stepMillis, ...questionMillis].reduce((sum, millis) => sum + millis, 0) / 60_000),
-    )
+    const totalMillis = [...stepMillis, ...questionMillis].reduce((sum, millis) => sum + millis, 0)
+    return Math.max(1, Math.round(totalMillis / 60_000))
   }
   return {
     name: scenario.name,

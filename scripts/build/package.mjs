@@ -17,7 +17,7 @@ const libDir = join(root, 'lib')
  */
 function run(script, ...args) {
   const path = join(root, 'node_modules', ...script.split('/'))
-  // npm shows only what goes to stderr.
+  // Both streams go to file descriptor 2, because npm shows only stderr.
   const { status } = spawnSync(process.execPath, [path, ...args], { cwd: root, stdio: ['ignore', 2, 2] })
   if (status !== 0) throw new Error(`${script} ${args.join(' ')} failed`)
 }
@@ -84,7 +84,7 @@ function prepare() {
   includeKubernetesTypes()
   const text = readFileSync(manifestPath, 'utf8')
   const {
-    scripts: _scripts,
+    scripts: projectScripts,
     dependencies: _dependencies,
     devDependencies: _devDependencies,
     ...publishedFields
@@ -92,7 +92,7 @@ function prepare() {
   mkdirSync(join(root, '.cache'), { recursive: true })
   writeFileSync(manifestBackup, text)
   // npm looks up this script after packing.
-  const scripts = { postpack: _scripts.postpack }
+  const scripts = { postpack: projectScripts.postpack }
   writeFileSync(manifestPath, `${JSON.stringify({ ...publishedFields, scripts }, null, 2)}\n`)
 }
 

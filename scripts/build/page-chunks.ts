@@ -42,8 +42,8 @@ const CHUNKS = [
 ]
 
 function getChunkName(id: string, context: Rolldown.ChunkingContext): string | undefined {
-  const ids = traverse(context, id, 'importers').slice(1)
-  const isImporter = (path: string): boolean => ids.some((importer) => importer.endsWith(path))
+  const [, ...importerIds] = traverse(context, id, 'importers')
+  const isImporter = (path: string): boolean => importerIds.some((importer) => importer.endsWith(path))
   return CHUNKS.find(({ importers }) => importers.every((paths) => paths.some(isImporter)))?.name
 }
 

@@ -1,5 +1,5 @@
 // A Vite plugin that preloads the chunk with React DOM. It is still downloading when the smaller entry starts
-// the worker and requests the page's code, so the link isn't idle between these two rounds of requests.
+// the worker and requests the page's code, so the network isn't idle between the two rounds of requests.
 
 import type { Plugin } from 'vite'
 

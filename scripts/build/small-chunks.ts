@@ -23,6 +23,7 @@ export function traverse(
 
 /** Predicts the bundler's chunks, by grouping modules by the lazy modules that import them. */
 function listChunks(graph: Graph, lazyIds: readonly string[]): readonly (readonly string[])[] {
+  // A module's key lists the indexes of the lazy modules that import it.
   const keys = new Map<string, string>()
   for (const [index, lazyId] of lazyIds.entries())
     for (const id of traverse(graph, lazyId, 'importedIds')) keys.set(id, `${keys.get(id) ?? ''} ${index}`)
@@ -43,10 +44,12 @@ function findBaseModules(
     ...entries.flatMap((id) => traverse(graph, id, 'importedIds')),
     ...ids.filter((id) => isBase(id, graph)),
   ])
-  const isSmall = (chunk: readonly string[]): boolean =>
+  const isSmall = (chunk: readonly string[]): boolean => {
     // A stylesheet has no code to measure.
-    !chunk.some((id) => lazyIds.includes(id) || id.endsWith('.css')) &&
-    chunk.reduce((sum, id) => sum + (graph.getModuleInfo(id)?.code?.length ?? 0), 0) <= MAX_SOURCE_LENGTH
+    if (chunk.some((id) => lazyIds.includes(id) || id.endsWith('.css'))) return false
+    const sourceLength = chunk.reduce((sum, id) => sum + (graph.getModuleInfo(id)?.code?.length ?? 0), 0)
+    return sourceLength <= MAX_SOURCE_LENGTH
+  }
   const small = new Set(
     listChunks(graph, lazyIds)
       .map((chunk) => chunk.filter((id) => !base.has(id)))

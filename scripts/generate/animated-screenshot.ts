@@ -14,6 +14,10 @@ const FRAMES_PER_SECOND = 8
 const LAST_FRAME_SECONDS = 5
 /** A GIF palette has 256 entries. One is reserved for the transparency that marks unchanged pixels. */
 const PALETTE_SIZE = 255
+const MAX_PALETTE_SAMPLES = 12
+/** The GIF disposal method that leaves a frame visible under the next one. */
+const DO_NOT_DISPOSE = 1
+const BYTES_PER_PIXEL = 4
 
 interface Frame {
   /** In seconds. */
@@ -58,7 +62,8 @@ export async function recordStartPageGif(page: Page, file: string): Promise<void
   await client.send('Page.startScreencast', { format: 'png' })
   await runDemo(page)
   await client.send('Page.stopScreencast')
-  const [start, end] = [frames[0]?.at ?? 0, (frames.at(-1)?.at ?? 0) + LAST_FRAME_SECONDS]
+  const start = frames[0]?.at ?? 0
+  const end = (frames.at(-1)?.at ?? 0) + LAST_FRAME_SECONDS
   const sampleTimes = Array.from(
     { length: Math.ceil((end - start) * FRAMES_PER_SECOND) },
     (_, index) => start + index / FRAMES_PER_SECOND,
@@ -76,16 +81,15 @@ function crop(
   { x, y, width, height }: { x: number; y: number; width: number; height: number },
 ): Bitmap {
   const image = PNG.sync.read(png)
-  const [left, top, cropWidth, cropHeight] = [x, y, width, height].map(Math.round) as [
-    number,
-    number,
-    number,
-    number,
-  ]
-  const pixels = new Uint8Array(cropWidth * cropHeight * 4)
+  const left = Math.round(x)
+  const top = Math.round(y)
+  const cropWidth = Math.round(width)
+  const cropHeight = Math.round(height)
+  const rowBytes = cropWidth * BYTES_PER_PIXEL
+  const pixels = new Uint8Array(rowBytes * cropHeight)
   for (let row = 0; row < cropHeight; row++) {
-    const offset = ((top + row) * image.width + left) * 4
-    pixels.set(image.data.subarray(offset, offset + cropWidth * 4), row * cropWidth * 4)
+    const offset = ((top + row) * image.width + left) * BYTES_PER_PIXEL
+    pixels.set(image.data.subarray(offset, offset + rowBytes), row * rowBytes)
   }
   return { width: cropWidth, height: cropHeight, pixels }
 }
@@ -96,7 +100,8 @@ function encodeGif(bitmaps: readonly Bitmap[]): Uint8Array {
   if (bitmaps.length === 0) throw new Error('Nothing was recorded.')
   // Different colors appear at different times, so the palette is built from frames across the whole
   // recording.
-  const samples = bitmaps.filter((_bitmap, index) => index % Math.ceil(bitmaps.length / 12) === 0)
+  const sampleInterval = Math.ceil(bitmaps.length / MAX_PALETTE_SAMPLES)
+  const samples = bitmaps.filter((_bitmap, index) => index % sampleInterval === 0)
   const palette = quantize(new Uint8Array(Buffer.concat(samples.map(({ pixels }) => pixels))), PALETTE_SIZE)
   const transparentIndex = palette.length
   const colors = [...palette, [0, 0, 0]]
@@ -111,7 +116,7 @@ function encodeGif(bitmaps: readonly Bitmap[]): Uint8Array {
     gif.writeFrame(delta, width, height, {
       ...(previous === null ? { palette: colors } : { transparent: true, transparentIndex }),
       delay: 1000 / FRAMES_PER_SECOND,
-      dispose: 1,
+      dispose: DO_NOT_DISPOSE,
     })
     lastFrame = indexedPixels
   }

@@ -143,10 +143,15 @@ const toGoName = (model) =>
  */
 function encodeType(owner, field, type, format, queue) {
   const path = `${owner}.${field}`
-  if (type.startsWith('Array<')) return `[${encodeType(owner, field, type.slice(6, -1), format, queue)}]`
+  if (type.startsWith('Array<')) {
+    const itemType = type.slice('Array<'.length, -1)
+    return `[${encodeType(owner, field, itemType, format, queue)}]`
+  }
   const map = /^\{ \[key: string\]: (.*); \}$/.exec(type)
   if (map) return `{${encodeType(owner, field, map[1] ?? '', format, queue)}}`
-  if (type === 'number') return format === 'int32' ? 'i' : format === 'int64' ? 'l' : 'f'
+  if (type === 'number' && format === 'int32') return 'i'
+  if (type === 'number' && format === 'int64') return 'l'
+  if (type === 'number') return 'f'
   if (type === 'string' && QUANTITY_FIELDS.has(path)) return 'q'
   if (type === 'string' && (BYTE_FIELDS.has(path) || format === 'byte')) return 'y'
   const scalar = SCALARS[type]
@@ -173,6 +178,9 @@ const GO_STRUCTS = [
     ),
   )
 
+/** Captures a struct field's Go type, its JSON name (empty if inlined) and the options of its JSON tag. */
+const GO_FIELD = /^\t(?:\w+\s+)?([\w.*[\]]+)\s+`[^`]*\bjson:"(\w*)([^"]*)"/gm
+
 /**
  * Returns the JSON fields of a struct, including inlined ones, each with a flag that is true if Go omits its
  * zero value. A pointer to a zero value is not omitted.
@@ -180,12 +188,14 @@ const GO_STRUCTS = [
  * @returns {(readonly [string, boolean])[]}
  */
 const parseGoFields = (body) =>
-  [...body.matchAll(/^\t(?:\w+\s+)?([\w.*[\]]+)\s+`[^`]*\bjson:"(\w*)([^"]*)"/gm)].flatMap(
-    ([, type = '', name = '', flags = '']) =>
-      name === ''
-        ? parseGoFields(GO_STRUCTS.find((struct) => struct.name === type.split('.').at(-1))?.body ?? '')
-        : [/** @type {const} */ ([name, flags.includes('omitempty') && !type.startsWith('*')])],
-  )
+  [...body.matchAll(GO_FIELD)].flatMap(([, type = '', name = '', flags = '']) => {
+    if (name === '') {
+      const inlinedStruct = GO_STRUCTS.find((struct) => struct.name === type.split('.').at(-1))
+      return parseGoFields(inlinedStruct?.body ?? '')
+    }
+    const omitsZeroValue = flags.includes('omitempty') && !type.startsWith('*')
+    return [/** @type {const} */ ([name, omitsZeroValue])]
+  })
 
 /**
  * Returns the fields of a model that Go omits when they are empty.

@@ -88,9 +88,13 @@ function buildHelpSections(): string {
 // cache: the help is the same in both languages, and reading it starts the CLI once for each command.
 let helpSections: string | undefined
 
+const UNION_MEMBERS_PER_LINE = 7
+
 function buildReportTypes(): string {
+  const formatMember = (member: string, index: number): string =>
+    `${index % UNION_MEMBERS_PER_LINE === 0 ? '\n ' : ''} | '${member}'`
   const formatUnion = (name: string, members: readonly string[]): string =>
-    `type ${name} =${members.map((member, index) => `${index % 7 === 0 ? '\n ' : ''} | '${member}'`).join('')}`
+    `type ${name} =${members.map(formatMember).join('')}`
   const summary = readSourceFrom('features/rehearsals/shared/summary.ts', 'export interface')
   return toCodeFence('ts', `${summary}\n${formatUnion('Cause', CAUSES)}`)
 }

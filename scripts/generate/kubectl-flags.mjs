@@ -9,6 +9,8 @@ const [kubectl = 'kubectl'] = process.argv.slice(2)
 
 /** The help omits deprecated flags, so each command is probed for them. */
 const DEPRECATED_FLAGS = { record: 'bool', 'cpu-percent': 'number' }
+/** A flag in the help, such as `    -o, --output='':`. Captures the shorthand, the name and the default. */
+const FLAG_LINE = /^ {4}(?:-(\w), )?--([\w-]+)=(.*):$/gm
 
 /** @param {string[]} args */
 function run(...args) {
@@ -37,9 +39,8 @@ function inferType(path, name, defaultValue) {
  * @param {string} help
  */
 function readFlags(path, help) {
-  return [...help.matchAll(/^ {4}(?:-(\w), )?--([\w-]+)=(.*):$/gm)].map(
-    ([, short, name = '', defaultValue = '']) =>
-      [name, inferType(path, name, defaultValue), short].filter(Boolean).join(':'),
+  return [...help.matchAll(FLAG_LINE)].map(([, short, name = '', defaultValue = '']) =>
+    [name, inferType(path, name, defaultValue), short].filter(Boolean).join(':'),
   )
 }
 

@@ -25,6 +25,7 @@ function* readZones(folder) {
     }
     const content = readFileSync(path)
     if (content.subarray(0, 4).toString() !== 'TZif') continue
+    // The last line of a TZif file is its POSIX TZ rule.
     const [rule = ''] = content.toString('latin1').trimEnd().split('\n').slice(-1)
     yield [relative(SOURCE, path), rule]
   }

@@ -51,10 +51,11 @@ const SCALARS = {
   'types.NodeName': 's',
 }
 
+/** Captures a struct field's name, Go type, JSON tag and protobuf field number. */
 const FIELD =
   /^\t(?:(\w+)\s+)?([\w.*[\]]+)\s+`json:"([^"]*)"[^`]* protobuf:"(?:bytes|varint|fixed64),(\d+),[^"]*"/
 
-/** @typedef {{ fields: string[], others: Set<string> }} Struct */
+/** @typedef {{ fields: string[] }} Struct */
 /** @type {Map<string, string>} */
 const sources = new Map()
 /** @type {Map<string, Struct>} */
@@ -102,7 +103,8 @@ function readStruct(target) {
   const [packageName = '', typeName = ''] = target.split('.')
   /** @type {string[]} */
   const fields = []
-  structs.set(target, { fields, others: new Set() })
+  // Register the struct before reading its fields, so that a recursive type terminates.
+  structs.set(target, { fields })
   const body = new RegExp(`^type ${typeName} struct \\{\\n([\\s\\S]*?)^\\}`, 'm').exec(
     sources.get(packageName) ?? '',
   )?.[1]
@@ -113,8 +115,10 @@ function readStruct(target) {
     const [name = '', ...flags] = json.split(',')
     // `!` marks a field whose zero value is kept: either it is a pointer, so the zero was set explicitly, or
     // its JSON tag has no `omitempty` or `omitzero`.
-    const keepMarker = type.startsWith('*') || !flags.some((flag) => flag.startsWith('omit')) ? '!' : ''
-    fields.push(`${name}${name === '' ? '' : keepMarker}:${number}:${encodeType(type, packageName)}`)
+    const keepsZeroValue = type.startsWith('*') || !flags.some((flag) => flag.startsWith('omit'))
+    const isInline = name === ''
+    const keepMarker = keepsZeroValue && !isInline ? '!' : ''
+    fields.push(`${name}${keepMarker}:${number}:${encodeType(type, packageName)}`)
   }
 }
 

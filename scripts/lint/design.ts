@@ -100,9 +100,8 @@ function checkTokenUsage({ path, text }: SourceFile): readonly string[] {
   const violations: string[] = []
   parseCss(text).walkDecls((declaration) => {
     const { prop, value } = declaration
-    if (
-      tokenRules.find(({ property }) => property.test(prop))?.value.test(value.replace(/\s+/g, ' ')) === false
-    )
+    const rule = tokenRules.find(({ property }) => property.test(prop))
+    if (rule !== undefined && !rule.value.test(value.replace(/\s+/g, ' ')))
       violations.push(`${formatLocation(path, declaration)}: ${prop}: ${value}; use a token of tokens.css.`)
   })
   return violations
@@ -136,7 +135,8 @@ interface StyledClass {
 function extractStyledClasses({ path, text }: SourceFile): readonly StyledClass[] {
   const classes: StyledClass[] = []
   parseCss(text).walkRules((rule) => {
-    for (const [, name = ''] of rule.selector.replace(/"[^"]*"/g, '').matchAll(/\.([a-zA-Z][\w-]*)/g))
+    const selectorWithoutStrings = rule.selector.replace(/"[^"]*"/g, '')
+    for (const [, name = ''] of selectorWithoutStrings.matchAll(/\.([a-zA-Z][\w-]*)/g))
       classes.push({ name, part: partOf(path), location: formatLocation(path, rule) })
   })
   return classes

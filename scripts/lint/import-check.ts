@@ -92,6 +92,10 @@ function checkTopFolderOrder(importRef: Import): readonly string[] {
   ]
 }
 
+/** One import can break several of these rules, so only the first violation is reported. */
+const checkAllowedTarget = (importRef: Import): readonly string[] =>
+  [...checkLayer(importRef), ...checkTopFolderOrder(importRef), ...checkGuardedPackage(importRef)].slice(0, 1)
+
 /** Reports each cycle among subfolders, with the number of imports along each edge. */
 function checkFolderCycles(imports: readonly Import[], folder: string): readonly string[] {
   const findSubfolder = (path: string): string | undefined => {
@@ -105,9 +109,11 @@ function checkFolderCycles(imports: readonly Import[], folder: string): readonly
   })
   return findCycles(edges).map((group) => {
     const counts = new Map<string, number>()
-    for (const { from, to } of edges)
-      if (group.includes(from) && group.includes(to))
-        counts.set(`${from} → ${to}`, (counts.get(`${from} → ${to}`) ?? 0) + 1)
+    for (const { from, to } of edges) {
+      if (!group.includes(from) || !group.includes(to)) continue
+      const edge = `${from} → ${to}`
+      counts.set(edge, (counts.get(edge) ?? 0) + 1)
+    }
     const edgeLabels = [...counts].map(([edge, count]) => `${edge} (${count})`).sort()
     return `Folders in ${folder} import each other: ${edgeLabels.join(', ')}.`
   })
@@ -140,7 +146,9 @@ function checkPageIsolation(imports: readonly Import[], paths: readonly string[]
       if (visited.has(importRef.to)) continue
       visited.add(importRef.to)
       importerByPath.set(importRef.to, path)
-      if (!isWithinAny(importRef.to, pageIsolation.to) || isWithinAny(importRef.to, pageIsolation.except)) {
+      const isForbidden =
+        isWithinAny(importRef.to, pageIsolation.to) && !isWithinAny(importRef.to, pageIsolation.except)
+      if (!isForbidden) {
         queue.push(importRef.to)
         continue
       }
@@ -193,11 +201,7 @@ export function checkImports(files: readonly SourceFile[]): ImportReport {
       ),
       ...testImports.filter(({ to }) => /\.test\.tsx?$/.test(to)).flatMap(checkImportOfTest),
       ...productionImports.flatMap((importRef) => [
-        ...[
-          ...checkLayer(importRef),
-          ...checkTopFolderOrder(importRef),
-          ...checkGuardedPackage(importRef),
-        ].slice(0, 1),
+        ...checkAllowedTarget(importRef),
         ...checkSiblings(importRef),
         ...checkImportOfTest(importRef),
       ]),

@@ -56,7 +56,7 @@ function listStaticRequests(file: SourceFile): readonly ModuleRequest[] {
 function listDynamicRequests(file: SourceFile): readonly ModuleRequest[] {
   if (!file.text.includes('import(')) return []
   const requests: ModuleRequest[] = []
-  const add = (source: { start: number }, isTypeOnly: boolean, names = ['*']): void => {
+  const add = (source: { start: number }, { isTypeOnly }: { isTypeOnly: boolean }, names = ['*']): void => {
     const value = 'value' in source ? String(source.value) : COMPUTED_IMPORT
     requests.push({ value, start: source.start, isTypeOnly, names })
   }
@@ -75,8 +75,8 @@ function listDynamicRequests(file: SourceFile): readonly ModuleRequest[] {
       )
       destructuredNames.set(init.argument.start, names)
     },
-    ImportExpression: (node) => add(node.source, false, destructuredNames.get(node.start)),
-    TSImportType: (node) => add(node.source, true),
+    ImportExpression: (node) => add(node.source, { isTypeOnly: false }, destructuredNames.get(node.start)),
+    TSImportType: (node) => add(node.source, { isTypeOnly: true }),
   }).visit(parse(file).program)
   return requests
 }
@@ -97,6 +97,14 @@ export const readImports = (files: readonly SourceFile[]): readonly Import[] =>
     .flatMap(readFileImports)
     .filter(({ to, query }) => query === undefined && to !== COMPUTED_IMPORT)
 
+interface SearchState {
+  /** The position of the file in depth-first order. */
+  readonly index: number
+  /** The smallest `index` on the stack that the search has reached from this file. */
+  lowLink: number
+  onStack: boolean
+}
+
 /** Groups of files that import each other, directly or not (Tarjan's strongly connected components). */
 export function findCycles(imports: readonly Import[]): readonly (readonly string[])[] {
   const targets = new Map<string, string[]>()
@@ -104,19 +112,19 @@ export function findCycles(imports: readonly Import[]): readonly (readonly strin
     if (isPackage) continue
     targets.set(from, [...(targets.get(from) ?? []), to])
   }
-  const states = new Map<string, { index: number; low: number; onStack: boolean }>()
+  const states = new Map<string, SearchState>()
   const stack: string[] = []
   const cycles: string[][] = []
-  const visit = (path: string): { index: number; low: number; onStack: boolean } => {
-    const state = { index: states.size, low: states.size, onStack: true }
+  const visit = (path: string): SearchState => {
+    const state = { index: states.size, lowLink: states.size, onStack: true }
     states.set(path, state)
     stack.push(path)
     for (const target of targets.get(path) ?? []) {
       const targetState = states.get(target)
-      if (targetState === undefined) state.low = Math.min(state.low, visit(target).low)
-      else if (targetState.onStack) state.low = Math.min(state.low, targetState.index)
+      if (targetState === undefined) state.lowLink = Math.min(state.lowLink, visit(target).lowLink)
+      else if (targetState.onStack) state.lowLink = Math.min(state.lowLink, targetState.index)
     }
-    if (state.low === state.index) {
+    if (state.lowLink === state.index) {
       const group = stack.splice(stack.indexOf(path))
       for (const member of group) {
         const memberState = states.get(member)

@@ -57,11 +57,11 @@ export function findLiteralTexts(files: readonly SourceFile[]): readonly string[
         )
       }
       const checkChildren = (children: readonly ESTree.Node[]): void => {
-        for (const child of children)
-          if (child.type === 'JSXText') {
-            if (needsTranslation(child.value)) report(child)
-          } else if (child.type === 'JSXExpressionContainer')
+        for (const child of children) {
+          if (child.type === 'JSXText' && needsTranslation(child.value)) report(child)
+          if (child.type === 'JSXExpressionContainer')
             for (const literal of findTextLiterals(child)) report(literal)
+        }
       }
       new Visitor({
         JSXElement: ({ children }) => checkChildren(children),

@@ -28,8 +28,10 @@ function getStringValue(node: ESTree.Node | null | undefined): string | undefine
 
 const isChinese = (text: string | undefined): boolean => text !== undefined && /\p{Script=Han}/u.test(text)
 
-const getKeyName = ({ key }: ESTree.ObjectProperty): string =>
-  key.type === 'Identifier' ? key.name : key.type === 'Literal' ? String(key.value) : ''
+function getKeyName({ key }: ESTree.ObjectProperty): string {
+  if (key.type === 'Identifier') return key.name
+  return key.type === 'Literal' ? String(key.value) : ''
+}
 
 export const readPageTexts = (files: readonly SourceFile[]): readonly PageText[] =>
   files.filter(({ path }) => isCode(path) && !isTest(path)).flatMap(extractTexts)

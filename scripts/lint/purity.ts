@@ -138,8 +138,9 @@ function findCollections(program: ESTree.Program, from: number, to: number): rea
 function hasCacheComment(text: string, { comments }: ParsedSource, start: number, isWeak: boolean): boolean {
   const pattern = isWeak ? /^\s*cache:/ : /^\s*cache:.*\bat most\b/
   return comments.some(({ value, end }) => {
-    const gap = end < start ? text.slice(end, start) : undefined
-    return gap !== undefined && pattern.test(value) && /^\s*$/.test(gap.replace('export', ''))
+    if (end >= start || !pattern.test(value)) return false
+    // The `export` keyword lies outside the declaration's range.
+    return text.slice(end, start).replace('export', '').trim() === ''
   })
 }
 

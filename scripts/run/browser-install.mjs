@@ -42,10 +42,9 @@ export const playwrightPathOf = (engine) =>
 function run(command, args) {
   console.log(`$ ${command} ${args.join(' ')}`)
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  return (
-    spawnSync(command, args, { cwd: root, stdio: 'inherit', env, timeout: INSTALL_TIMEOUT_MILLIS }).status ===
-    0
-  )
+  const timeout = INSTALL_TIMEOUT_MILLIS
+  const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit', env, timeout })
+  return status === 0
 }
 
 /**

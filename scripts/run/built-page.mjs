@@ -29,6 +29,7 @@ function isStale() {
  */
 function isBeingBuilt() {
   try {
+    // Signal 0 only tests whether the process exists.
     process.kill(Number(readFileSync(buildPidFile, 'utf8')), 0)
     return true
   } catch {

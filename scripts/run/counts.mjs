@@ -10,7 +10,8 @@
  */
 function reconcileWithExitCode(counts, status) {
   const hasRunTests = counts.passed + counts.failed > 0
-  return counts.failed === 0 && (status !== 0 || !hasRunTests) ? { ...counts, failed: 1 } : counts
+  const hasUnreportedFailure = counts.failed === 0 && (status !== 0 || !hasRunTests)
+  return hasUnreportedFailure ? { ...counts, failed: 1 } : counts
 }
 
 /** @param {number | null} status */

@@ -29,10 +29,10 @@ export function isInstalled(directory) {
   const installed = readLockedPackages(join(directory, 'node_modules', '.package-lock.json'))
   if (required === undefined) throw new Error(`There is no readable package-lock.json in ${directory}.`)
   if (installed === undefined) return false
-  return Object.entries(required).every(
-    ([path, { version, optional }]) =>
-      path === '' || optional === true || installed[path]?.version === version,
-  )
+  return Object.entries(required).every(([path, { version, optional }]) => {
+    const isRootProject = path === ''
+    return isRootProject || optional === true || installed[path]?.version === version
+  })
 }
 
 /**

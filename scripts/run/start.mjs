@@ -11,6 +11,7 @@ import { fingerprint } from './fingerprint.mjs'
 import { ensureInstalled, root } from './install.mjs'
 
 const preferredPort = 4173
+const anyFreePort = 0
 /** Avoids `dist/`, where this build could be mistaken for a publishable site. */
 const pageDir = join(root, '.cache', 'page')
 /** Stores the fingerprint of the sources that the page was built from. */
@@ -93,7 +94,7 @@ ensureBuilt()
 const { preview } = await import('vite')
 const { EXERCISES, serveExercises } = await import('../build/serve-exercises.mjs')
 const plugins = cliOptions.exercises === undefined ? [] : [serveExercises(cliOptions.exercises)]
-const port = requestedPort ?? ((await isPortFree(preferredPort)) ? preferredPort : 0)
+const port = requestedPort ?? ((await isPortFree(preferredPort)) ? preferredPort : anyFreePort)
 const server = await preview({
   root,
   logLevel: 'warn',

@@ -45,9 +45,9 @@ export function readTestOptions(args) {
   if (shard !== undefined && !isAll)
     throw new Error(`--shard ${shard}: the quick tier cannot be sharded. Add --all.`)
   const isFirstShard = shard === undefined || shard.startsWith('1/')
-  const parts =
-    only?.split(',') ??
-    (full ? PARTS : DEFAULT_PARTS).filter((part) => !UNSHARDED_PARTS.includes(part) || isFirstShard)
+  const tierParts = full ? PARTS : DEFAULT_PARTS
+  const shardParts = tierParts.filter((part) => isFirstShard || !UNSHARDED_PARTS.includes(part))
+  const parts = only?.split(',') ?? shardParts
   if (!parts.every((part) => PARTS.includes(part)))
     throw new Error(`--only ${only}: expected one or more of ${PARTS.join(', ')}, as in "--only unit,e2e".`)
   if (!isAll && parts.includes('browsers'))

@@ -29,6 +29,7 @@ const configFiles = [
   'scripts/build/scenario-modules.ts',
 ]
 const bundleCacheDir = join(root, '.cache', 'cli')
+const MAX_BUNDLE_AGE_MILLIS = 3_600_000
 
 /**
  * Returns the NAME in `fuzz --planted NAME`, the bug to build into the bundle. Unknown names are left for the
@@ -38,7 +39,8 @@ function parsePlantedBug() {
   const [command, ...args] = process.argv.slice(2)
   const flagIndex = args.findIndex((arg) => arg === '--planted' || arg.startsWith('--planted='))
   if (command !== 'fuzz' || flagIndex < 0) return undefined
-  const name = args[flagIndex]?.slice('--planted='.length) || args[flagIndex + 1]
+  const inlineValue = args[flagIndex]?.slice('--planted='.length)
+  const name = inlineValue || args[flagIndex + 1]
   return name !== undefined && name !== 'all' && isKnownBug(name) ? name : undefined
 }
 
@@ -85,7 +87,7 @@ async function bundle(directory, planted) {
 
 /** Removes bundles that are older than an hour. Another run may still use the newer ones. */
 function removeOldBundles() {
-  const cutoff = Date.now() - 3_600_000
+  const cutoff = Date.now() - MAX_BUNDLE_AGE_MILLIS
   for (const path of readdirSync(bundleCacheDir).map((name) => join(bundleCacheDir, name)))
     if (statSync(path).mtimeMs < cutoff) rmSync(path, { recursive: true, force: true })
 }

@@ -12,13 +12,13 @@ const HAN = /\p{Script=Han}/u
 function findTranslationProblems(
   location: string,
   text: LocalizedText,
-  isSentence = true,
+  { isSentence = true } = {},
 ): readonly string[] {
+  const lacksEnglish = text.en.trim() === '' || HAN.test(text.en)
+  const lacksChinese = text['zh-CN'].trim() === '' || (isSentence && !HAN.test(text['zh-CN']))
   return [
-    ...(text.en.trim() === '' || HAN.test(text.en) ? [`${location} is missing in English`] : []),
-    ...(text['zh-CN'].trim() === '' || (isSentence && !HAN.test(text['zh-CN']))
-      ? [`${location} is missing in Chinese`]
-      : []),
+    ...(lacksEnglish ? [`${location} is missing in English`] : []),
+    ...(lacksChinese ? [`${location} is missing in Chinese`] : []),
   ]
 }
 
@@ -36,18 +36,16 @@ function findTopicProblems(course: Course): readonly string[] {
     const conflictingNames = [name.en, name['zh-CN'], ...also.en, ...also['zh-CN']].filter(
       (alias) => findTopicByName(topicEntries, alias) !== topicEntries[position],
     )
+    const isDuplicate = course.topics.findIndex((topic) => topic.id === id) !== position
+    const lacksStep = source !== undefined && step !== null && !hasStep(source, step)
     return [
-      ...(course.topics.findIndex((topic) => topic.id === id) === position
-        ? []
-        : [`topic ${id} is defined twice`]),
+      ...(isDuplicate ? [`topic ${id} is defined twice`] : []),
       ...conflictingNames.map(
         (alias) => `topic ${id}: "${alias}" already refers to ${findTopicByName(topicEntries, alias)?.id}`,
       ),
       ...(source === undefined ? [`topic ${id}: there is no lesson ${lesson}`] : []),
-      ...(source === undefined || step === null || hasStep(source, step)
-        ? []
-        : [`topic ${id}: no step of ${lesson} ends at ${step}`]),
-      ...findTranslationProblems(`topic ${id}: the name`, name, false),
+      ...(lacksStep ? [`topic ${id}: no step of ${lesson} ends at ${step}`] : []),
+      ...findTranslationProblems(`topic ${id}: the name`, name, { isSentence: false }),
       ...findTranslationProblems(`topic ${id}: the text`, text),
     ]
   })
@@ -57,11 +55,11 @@ function findErrorProblems(course: Course): readonly string[] {
   const errors = localizeErrors(course, 'en')
   return course.errors.flatMap(({ id, topic, message, cause, fix }, index) => {
     const [match] = matchErrors(errors, message)
+    const isDuplicate = errors.findIndex((error) => error.id === id) !== index
+    const hasTopic = course.topics.some((source) => source.id === topic)
     return [
-      ...(errors.findIndex((error) => error.id === id) === index ? [] : [`error ${id} is defined twice`]),
-      ...(course.topics.some((source) => source.id === topic)
-        ? []
-        : [`error ${id}: there is no topic ${topic}`]),
+      ...(isDuplicate ? [`error ${id} is defined twice`] : []),
+      ...(hasTopic ? [] : [`error ${id}: there is no topic ${topic}`]),
       ...(match?.id === id ? [] : [`error ${id}: its message matches ${match?.id ?? 'no pattern'}`]),
       ...findTranslationProblems(`error ${id}: the cause`, cause),
       ...findTranslationProblems(`error ${id}: the fix`, fix),
@@ -98,7 +96,7 @@ const findExerciseProblems = ({ exercises, topics }: Course): readonly string[] 
     ...findTranslationProblems(`exercise ${path}: the description`, description),
     ...findTranslationProblems(`exercise ${path}: the closing text`, closing),
     ...Object.entries(texts).flatMap(([key, text]) =>
-      findTranslationProblems(`exercise ${path}: ${key}`, text, false),
+      findTranslationProblems(`exercise ${path}: ${key}`, text, { isSentence: false }),
     ),
   ])
 

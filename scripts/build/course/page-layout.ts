@@ -24,7 +24,7 @@ export const pagePath = (language: Language, path: string): string => `${COURSE_
 export const screenshotPath = (language: Language, lesson: string): string =>
   pagePath(language, `pictures/${lesson}.jpg`)
 
-/** Returns the relative path from a page to the site root. */
+/** Returns the relative path to the site root. `path` starts two folders below it, as in `pagePath`. */
 export const relativePathToRoot = (path: string): string => '../'.repeat(path.split('/').length + 1)
 
 export interface Page {

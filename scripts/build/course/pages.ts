@@ -34,6 +34,7 @@ interface RenderContext {
 
 /** Lesson and topic pages are at the same depth, so they share one relative path to the root. */
 const ROOT = relativePathToRoot('lessons/any.html')
+const MAX_TOPICS_IN_TITLE = 3
 
 const lessonPath = (name: string): string => `lessons/${name}.html`
 const topicPath = ({ id }: Topic): string => `topics/${id}.html`
@@ -77,7 +78,7 @@ const renderTopicLinks = (topics: readonly Topic[], basePath = '../'): Markup =>
 function renderExerciseLinks(context: RenderContext, topics: readonly Topic[]): Markup | null {
   const { kinds, practice } = context.texts
   const exercises = listTopicExercises(context.index, topics).toSorted(
-    (a, b) => +a.isIncident - +b.isIncident,
+    (a, b) => Number(a.isIncident) - Number(b.isIncident),
   )
   if (exercises.length === 0) return null
   return html`<h2>${practice}</h2>
@@ -137,13 +138,11 @@ function buildLessonPage(context: RenderContext, lesson: LessonSource, lessonInd
   const topics = listLessonTopics(index, name)
   const playLink = html`<p><a class="play" href="${buildAppUrl(context, { scenario: name })}">${texts.pages.play}</a></p>`
   const title = scenario.title[language]
+  const topicNames = topics.slice(0, MAX_TOPICS_IN_TITLE).map((topic) => topic.name)
   return {
     language,
     path: lessonPath(name),
-    title: `${title} ${topics
-      .slice(0, 3)
-      .map((topic) => topic.name)
-      .join(' · ')}`,
+    title: `${title} ${topicNames.join(' · ')}`,
     description: toPlainText(introStep?.body[language] ?? ''),
     lesson: name,
     main: html`<p class="kind">${texts.lesson(lessonIndex + 1)}</p>

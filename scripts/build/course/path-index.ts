@@ -15,7 +15,7 @@ import { getQuestionId } from '../../../src/ui/course/learning-path/progress.ts'
 import type { QuestionEntry } from '../../../src/ui/course/learning-path/questions.ts'
 import type { Course, ExerciseSource } from './read-course.ts'
 
-/** Level 3 incidents involve components that the course explains only after the developer's week. */
+/** Level 3 incidents involve components that the course explains only after its first week. */
 const HARD_INCIDENTS = { level: 3, firstPart: LAST_PART_OF_WEEK + 1 }
 
 /**
@@ -27,7 +27,8 @@ function findPartForExercise({ topics }: Course, { path, level, topics: ids }: E
   const topicParts = topics
     .filter(({ id }) => ids.includes(id))
     .map(({ lesson }) => findStop(lesson)?.part ?? 1)
-  return Math.max(level === HARD_INCIDENTS.level ? HARD_INCIDENTS.firstPart : 1, ...topicParts)
+  const earliestPart = level === HARD_INCIDENTS.level ? HARD_INCIDENTS.firstPart : 1
+  return Math.max(earliestPart, ...topicParts)
 }
 
 function buildStopEntry({ lessons, exercises }: Course, stop: PathStop, language: Language): StopEntry {

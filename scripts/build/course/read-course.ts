@@ -59,6 +59,7 @@ async function readLessons(): Promise<readonly LessonSource[]> {
 /** The paths of the exercises in a folder, in the order of its `structure.json`. */
 function listExercisePaths(folder: string): readonly string[] {
   const file = `${PRACTICE_DIR}${folder}structure.json`
+  // A folder without that file is itself an exercise, whose path has no trailing slash.
   if (!existsSync(file)) return [folder.slice(0, -1)]
   const { items }: { readonly items: readonly { readonly path: string }[] } = JSON.parse(read(file))
   return items.flatMap(({ path }) => listExercisePaths(`${folder}${path}/`))

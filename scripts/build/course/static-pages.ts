@@ -78,7 +78,8 @@ export function staticPages(isEager: boolean, site = parseSite(process.env.VITRI
   return {
     name: 'vitrine:static-pages',
     async generateBundle() {
-      for (const [fileName, source] of isEager ? buildStaticFiles(await readCourse(), site) : [])
+      if (!isEager) return
+      for (const [fileName, source] of buildStaticFiles(await readCourse(), site))
         this.emitFile({ type: 'asset', fileName, source })
     },
     transformIndexHtml: () => [

@@ -86,25 +86,27 @@ export function packSingleFile(): Plugin {
 
 /** Builds in a child process, so that the roughly 1 GB of memory that it needs is released afterwards. */
 const buildInto = (folder: string, { root }: ResolvedConfig): Promise<void> =>
-  new Promise((done, fail) => {
+  new Promise((onBuilt, reject) => {
     const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js')
     const args = [vite, 'build', '--mode', SINGLE_FILE_MODE, '--outDir', folder, '--logLevel', 'warn']
     // Override the development server's NODE_ENV, or the build would include React's development checks.
     const env = { ...process.env, NODE_ENV: 'production' }
     spawn(process.execPath, args, { cwd: root, env, stdio: 'inherit' })
-      .on('error', fail)
-      .on('close', (code) => (code === 0 ? done() : fail(new Error(`${SINGLE_FILE} could not be built.`))))
+      .on('error', reject)
+      .on('close', (code) => {
+        if (code === 0) onBuilt()
+        else reject(new Error(`${SINGLE_FILE} could not be built.`))
+      })
   })
 
 /**
  * Serves the file without the site's security headers, because it has its own Content-Security-Policy and a
  * browser would enforce both.
- * @param canReuseBuild false if the sources may change while the server runs
  */
 function createSingleFileMiddleware(
   folder: string,
   config: ResolvedConfig,
-  canReuseBuild: boolean,
+  { canReuseBuild }: { readonly canReuseBuild: boolean },
 ): Connect.NextHandleFunction {
   const file = join(folder, SINGLE_FILE)
   let pendingBuild: Promise<void> | undefined
@@ -136,12 +138,14 @@ export function offerSingleFile(isEager: boolean): Plugin {
       handler: () => (isEager ? buildInto(getOutDir(), config) : undefined),
     },
     configurePreviewServer({ middlewares }) {
-      middlewares.use(`/${SINGLE_FILE}`, createSingleFileMiddleware(getOutDir(), config, true))
+      const middleware = createSingleFileMiddleware(getOutDir(), config, { canReuseBuild: true })
+      middlewares.use(`/${SINGLE_FILE}`, middleware)
     },
     configureServer({ middlewares }) {
       middlewares.use(
         `/${SINGLE_FILE}`,
-        createSingleFileMiddleware(join(config.root, '.cache'), config, false),
+        // The sources may change while the development server runs.
+        createSingleFileMiddleware(join(config.root, '.cache'), config, { canReuseBuild: false }),
       )
     },
   }
