@@ -51,15 +51,12 @@ export function openApplication(
   const report = applyApplication(session, application, scaleToSecondHalf(onProgress))
   const entryPoint = findEntryService(application)
   lab.pending = () => {
-    // Don't generate traffic if the user has already sent requests. Also wait while the cursor is in the
-    // past, where an action would create a branch.
-    if (entryPoint === null || session.actions.some(({ command }) => command.do === 'send-requests'))
-      return true
-    return (
-      player.playing &&
-      session.cursor >= session.branch.viewedUntil &&
-      startTrafficIfReady(session, entryPoint, player)
-    )
+    if (entryPoint === null) return true
+    const hasSentRequests = session.actions.some(({ command }) => command.do === 'send-requests')
+    if (hasSentRequests) return true
+    // Wait while the cursor is in the past, where an action would create a branch.
+    const isPlayingAtHead = player.playing && session.cursor >= session.branch.viewedUntil
+    return isPlayingAtHead && startTrafficIfReady(session, entryPoint, player)
   }
   resumePlayback(lab)
   return report

@@ -81,8 +81,8 @@ const FRAMES_PER_VIEW_UPDATE = 15
 /** The maximum number of events to scan for in-flight messages. */
 const MAX_SCANNED_EVENTS = 5_000
 
-// cache: the caption of each in-flight message.
-const captionCache = new WeakMap<Delivery, InFlightMessage['shortLabel']>()
+// cache: the short label of each in-flight message.
+const shortLabelCache = new WeakMap<Delivery, InFlightMessage['shortLabel']>()
 
 const untranslated = (name: string): LocalizedText => ({ en: name, 'zh-CN': name })
 
@@ -153,7 +153,7 @@ export class FrameBuilder {
     const shouldDeferChecks = hasBranchChanged && !reset && clock.playing && !clock.isSuspended
     const patch = this.buildPatch(diagram)
     this.lastDiagram = diagram
-    const inFlightMessages = this.buildFlights(clock.now, clock.until)
+    const inFlightMessages = this.buildInFlightMessages(clock.now, clock.until)
     const traffic = session.branch.projections.serviceRequests.at(length)
     const isFrozen = (id: string): boolean => diagram.processes.get(id)?.frozen === true
     const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now, isFrozen)
@@ -264,7 +264,7 @@ export class FrameBuilder {
     return view.show === undefined ? state : view.show(state)
   }
 
-  private buildFlights(now: number, until: number): InFlightMessage[] {
+  private buildInFlightMessages(now: number, until: number): InFlightMessage[] {
     const { branch } = this.session
     const { recording } = branch
     const messages: InFlightMessage[] = []
@@ -272,12 +272,8 @@ export class FrameBuilder {
     let scannedCount = 0
     for (let index = recording.lengthAt(until) - 1; index >= 0 && messages.length < maxMessages; index--) {
       const event = recording.event(index)
-      if (
-        event === undefined ||
-        event.at < now - recording.longestFlight ||
-        ++scannedCount > MAX_SCANNED_EVENTS
-      )
-        break
+      if (event === undefined || event.at < now - recording.longestFlight) break
+      if (++scannedCount > MAX_SCANNED_EVENTS) break
       if (!isMessage(event) || event.deliveredAt < now) continue
       const classification = recording.classificationBySeq(event.seq)
       if (classification.level === 'noise' && !this.includeNoise) continue
@@ -294,7 +290,7 @@ export class FrameBuilder {
         deliveredAt: event.deliveredAt,
         label: row.label,
         detail: row.detail,
-        shortLabel: this.getCaption(event),
+        shortLabel: this.getShortLabel(event),
         level: classification.level,
         isTracked: classification.isTracked && classification.level === 'story',
         lost: recording.isLost(event.seq),
@@ -303,11 +299,11 @@ export class FrameBuilder {
     return messages.reverse()
   }
 
-  private getCaption(event: Delivery): InFlightMessage['shortLabel'] {
+  private getShortLabel(event: Delivery): InFlightMessage['shortLabel'] {
     const { findRequest } = this.session.branch.recording
-    const caption = captionCache.get(event) ?? getHopLabel(event, extractFacts(event, findRequest))
-    captionCache.set(event, caption)
-    return caption
+    const label = shortLabelCache.get(event) ?? getHopLabel(event, extractFacts(event, findRequest))
+    shortLabelCache.set(event, label)
+    return label
   }
 
   /** Returns an event's row, reusing the previous frame's row if there is one. */
@@ -421,23 +417,18 @@ export class FrameBuilder {
     const { branch, scenario, cursor } = session
     const reached = branch.milestones.at(session.length).reached.filter((milestone) => milestone.at <= cursor)
     const milestone = reached[reached.length - 1]?.id ?? null
-    const chapterCommand = branch.commands
-      .filter(({ at, command }) => at <= cursor && command.do === 'chapter')
-      .pop()?.command
+    const chapterCommand = branch.commands.findLast(
+      ({ at, command }) => at <= cursor && command.do === 'chapter',
+    )?.command
     const next = session.isChapterOver() ? nextChapter(scenario, branch, cursor) : undefined
     const milestoneChapterId = scenario.chapters.find((chapter) =>
       chapter.milestones.some(({ id }) => id === milestone),
     )?.id
     const startedChapterId = chapterCommand?.do === 'chapter' ? chapterCommand.chapter : undefined
+    const chapterIds = scenario.chapters.map(({ id }) => id)
+    const currentChapterId = pickLast(chapterIds, milestoneChapterId, startedChapterId)
     return {
-      chapter:
-        pickLast(
-          scenario.chapters.map(({ id }) => id),
-          milestoneChapterId,
-          startedChapterId,
-        ) ??
-        next?.id ??
-        null,
+      chapter: currentChapterId ?? next?.id ?? null,
       milestone,
       reached,
       commandReady: next !== undefined,
@@ -466,12 +457,8 @@ export class FrameBuilder {
     let scannedCount = 0
     for (let index = this.session.length - 1; index >= 0 && rows.length < MAX_CURRENT_ROWS; index--) {
       const event = recording.event(index)
-      if (
-        event === undefined ||
-        event.at < cursor - recording.longestFlight ||
-        ++scannedCount > MAX_SCANNED_EVENTS
-      )
-        break
+      if (event === undefined || event.at < cursor - recording.longestFlight) break
+      if (++scannedCount > MAX_SCANNED_EVENTS) break
       const isCurrent = isMessage(event) ? event.deliveredAt >= cursor : event.at === cursor
       if (!isCurrent || recording.classificationBySeq(event.seq).level !== 'story') continue
       const row = this.getRow(index, event.seq)

@@ -1,5 +1,5 @@
 // Loads lazy modules by name: those of the simulation (`lazy-code.ts`), and those that only some of the
-// backend's calls use. Node.js loads them all, and the page's worker loads each one when it is missed.
+// backend's calls use. Node.js loads them all, and the page's worker loads each one on demand.
 
 import { lazyCode, SIMULATION_MODULES } from './lazy-code.ts'
 
@@ -41,6 +41,7 @@ export const COMMON_SIMULATION_MODULES = Object.keys(SIMULATION_MODULES).filter(
   (name) => !RARE_MODULES.includes(name),
 )
 
+/** In prefetch order. The Set keeps each name's first position, so the rare modules come last. */
 export const ALL_MODULES: readonly string[] = [
   ...new Set([
     ...COMMON_SIMULATION_MODULES,

@@ -90,6 +90,7 @@ function openCluster(setup: RehearsalSetup): InputCluster {
 
 function* getOrCreateBaseline(setup: RehearsalSetup): Work<Baseline> {
   const baseline = baselines.get(setup.id) ?? (yield* prepareBaseline(setup.id, openCluster(setup)))
+  // Reinserting the entry marks it as the most recently used.
   baselines.delete(setup.id)
   baselines.set(setup.id, baseline)
   for (const oldest of baselines.keys()) if (baselines.size > MAX_CACHED_BASELINES) baselines.delete(oldest)
@@ -101,8 +102,9 @@ function* runJob(job: Job<'rehearsal' | 'rehearsal-plan'>): Work<RehearsalPlan |
   if (job.kind === 'rehearsal') return yield* simulateRehearsal(baseline, job.rehearsal, job.restartSeconds)
   const { workloads, unknown, loaded } = baseline.plan
   // If the files have errors, return the plan, because its errors are more informative than `NoWorkloads`.
-  if (!job.setup.isBeforeRelease && workloads.length + unknown.length + (loaded?.mistakes.length ?? 0) === 0)
-    throw new CommandError('NoWorkloads', NO_WORKLOADS_MESSAGE)
+  const errorCount = loaded?.mistakes.length ?? 0
+  const isEmpty = workloads.length === 0 && unknown.length === 0 && errorCount === 0
+  if (isEmpty && !job.setup.isBeforeRelease) throw new CommandError('NoWorkloads', NO_WORKLOADS_MESSAGE)
   return baseline.plan
 }
 

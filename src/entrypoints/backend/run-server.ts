@@ -26,6 +26,7 @@ export function serveRuns(
       // Yield first, because dragging a slider cancels most jobs before their first slice.
       await yieldToEventLoop()
       if (!activeRunIds.has(id)) return
+      // The promise captures an exception, which is ignored below if a module was missing.
       const slice = new Promise<ReturnType<Work['next']>>((resolve) => resolve(work.next()))
       const missing = lazyCode.takeMissing()
       if (missing !== undefined) {

@@ -323,7 +323,8 @@ export class SessionBackend {
     const { player, lesson, session } = this.current ?? {}
     const isRealTime = player?.showsMessages === false && lesson?.isAnimating === false
     if (!isRealTime || session?.branch.world.scale.slowsMessages !== true) return 0
-    return REAL_TIME_FRAME_MILLIS * (session.branch.diagram.at(session.length).pods.size > MANY_PODS ? 2 : 1)
+    const podCount = session.branch.diagram.at(session.length).pods.size
+    return podCount > MANY_PODS ? 2 * REAL_TIME_FRAME_MILLIS : REAL_TIME_FRAME_MILLIS
   }
 
   /** Direct access to the session, for wrappers that need more than the protocol offers. */
@@ -392,9 +393,10 @@ export class SessionBackend {
   private seek(position: Position): null {
     const { session, player, lesson } = this.active
     if ('end' in position && position.end === 'head') player.endReplay()
-    const at = resolvePosition(player.follower, position)
-    seek(session, at)
-    if (!('step' in at && lesson.selectMilestoneStep(at.step))) lesson.leaveScript()
+    const target = resolvePosition(player.follower, position)
+    seek(session, target)
+    const hasSelectedStep = 'step' in target && lesson.selectMilestoneStep(target.step)
+    if (!hasSelectedStep) lesson.leaveScript()
     player.onSeek(position)
     return null
   }

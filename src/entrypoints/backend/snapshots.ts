@@ -29,12 +29,11 @@ export class Snapshotter {
     const lessonPosition = lesson.getPosition()
     // A `detour` means that the user has left the lesson's script.
     const lessonKind = lesson.isOffScript ? 'detour' : 'lesson'
-    const kind = practice !== null ? 'exercise' : lessonPosition === null ? 'lab' : lessonKind
+    const scenarioKind = lessonPosition === null ? 'lab' : lessonKind
+    const kind = practice === null ? scenarioKind : 'exercise'
     // If the user is viewing the past, the snapshot must still include the commands after the cursor.
-    const end =
-      kind === 'lab' || (kind === 'detour' && branch.hasLeftScript)
-        ? Math.max(cursor, branch.viewedUntil)
-        : cursor
+    const isUnscripted = kind === 'lab' || (kind === 'detour' && branch.hasLeftScript)
+    const end = isUnscripted ? Math.max(cursor, branch.viewedUntil) : cursor
     const commandCount = branch.commands.findLastIndex(({ at }) => at <= end) + 1
     const revision = `${this.sessionCount} ${branch.id} ${commandCount}`
     const key = JSON.stringify([revision, lessonPosition, practice?.page, isPlaying, lesson.isAnimating])
@@ -52,6 +51,7 @@ export class Snapshotter {
       return isWithinLinkLimits(session, recording) ? recording : null
     }
     if (end - session.bootedAt > LIMITS.historyMicros) return null
+    // The final brace closes the JSON object that the prefix opens.
     return `${HISTORY_FILE_PREFIX}${serializeSession(session, lesson.getPosition(), rawOptions, end)}}`
   }
 }
