@@ -50,9 +50,8 @@ export class ApiClient {
     const send = this.server.startsWith('https:') ? secureRequest : plainRequest
     // The real apiserver runs on the loopback interface with a self-signed certificate.
     const options = { method, headers, rejectUnauthorized: false, signal }
-    const [response] = (await once(send(this.server + path, options).end(payload), 'response')) as [
-      IncomingMessage,
-    ]
+    const request = send(this.server + path, options).end(payload)
+    const [response] = (await once(request, 'response')) as [IncomingMessage]
     return response
   }
 
@@ -75,12 +74,11 @@ export class ApiClient {
    * apiserver closes a watch that falls behind, a new watch starts and delivers all objects again.
    */
   async watchObjects<T>(path: string, signal: AbortSignal, onObject: (object: T) => unknown): Promise<never> {
-    for (;;)
-      for await (const { type, object } of this.streamLines<{ type: string; object: T }>(
-        `${path}?watch=true`,
-        signal,
-      ))
+    for (;;) {
+      const events = this.streamLines<{ type: string; object: T }>(`${path}?watch=true`, signal)
+      for await (const { type, object } of events)
         if (type === 'ADDED' || type === 'MODIFIED') await onObject(object)
+    }
   }
 
   /** Resolves for any HTTP status. Rejects if no response arrives. */

@@ -82,8 +82,8 @@ export class FakeMounts {
     const node = pod.spec.nodeName ?? ''
     this.mountsByPodUid.set(pod.metadata.uid, { node, disks })
     await this.reportVolumesInUse(node)
-    const { volumesAttached = [] } = (await this.api.requestOrThrow<Node>('GET', `/api/v1/nodes/${node}`))
-      .status
+    const { status } = await this.api.requestOrThrow<Node>('GET', `/api/v1/nodes/${node}`)
+    const { volumesAttached = [] } = status
     return disks.every((disk) => volumesAttached.some(({ name }) => name === disk))
   }
 
@@ -112,9 +112,8 @@ export class FakeMounts {
       return status === 200 ? body : undefined
     }
     const disks: string[] = []
-    for (const { claimName } of (spec.volumes ?? []).flatMap(
-      (podVolume) => podVolume.persistentVolumeClaim ?? [],
-    )) {
+    const claimSources = (spec.volumes ?? []).flatMap((podVolume) => podVolume.persistentVolumeClaim ?? [])
+    for (const { claimName } of claimSources) {
       const claim = await get<PersistentVolumeClaim>(
         `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${claimName}`,
       )

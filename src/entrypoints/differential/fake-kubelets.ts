@@ -9,13 +9,15 @@ import { FakeMounts, runFakeDriver } from './fake-disks.ts'
 /** Gives the controllers time to observe a Pod before it starts or stops, as with a real kubelet. */
 const CONTAINER_DELAY_MILLIS = 700
 const HEARTBEAT_MILLIS = 3_000
+const PODS_PER_SUBNET = 128
 const LEASES_PATH = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'
 const STRATEGIC_MERGE_PATCH_TYPE = 'application/strategic-merge-patch+json'
 
 /** Parses a trailing `exit N` command. Returns undefined for a container that runs until it is stopped. */
 function parseExitCode({ command = [] }: Container, { metadata }: Pod): number | undefined {
   const index = metadata.annotations?.['batch.kubernetes.io/job-completion-index'] ?? ''
-  const [, code] = /^exit (\d+)$/.exec(command.at(-1)?.replace('$JOB_COMPLETION_INDEX', index) ?? '') ?? []
+  const script = command.at(-1)?.replace('$JOB_COMPLETION_INDEX', index) ?? ''
+  const [, code] = /^exit (\d+)$/.exec(script) ?? []
   return code === undefined ? undefined : Number(code)
 }
 
@@ -32,8 +34,8 @@ const CREATING_STATUS = {
  */
 function computeStatus(pod: Pod, container: Container) {
   const now = new Date().toISOString()
-  const exitCode =
-    parseExitCode(container, pod) ?? (pod.metadata.deletionTimestamp === undefined ? undefined : 0)
+  const isDeleted = pod.metadata.deletionTimestamp !== undefined
+  const exitCode = parseExitCode(container, pod) ?? (isDeleted ? 0 : undefined)
   if (exitCode !== undefined) {
     const state = { terminated: { exitCode, startedAt: now, finishedAt: now } }
     return { phase: exitCode === 0 ? 'Succeeded' : 'Failed', ready: false, state }
@@ -119,6 +121,7 @@ export class FakeKubelets {
 
   private async sendHeartbeats(): Promise<void> {
     for (;;) {
+      // `renewTime` is a MicroTime, which has six fractional digits.
       const body = { spec: { renewTime: new Date().toISOString().replace('Z', '000Z') } }
       for (const name of this.poweredNodes)
         await this.api.requestOrThrow('PATCH', `${LEASES_PATH}/${name}`, {
@@ -164,7 +167,7 @@ export class FakeKubelets {
     await sleep(CONTAINER_DELAY_MILLIS)
     // Derive the IP address from the Pod's index so that it is stable across syncs.
     const podIndex = [...this.podWorkers.keys()].indexOf(uid)
-    const podIP = `10.244.${podIndex >> 7}.${(podIndex & 127) + 1}`
+    const podIP = `10.244.${Math.floor(podIndex / PODS_PER_SUBNET)}.${(podIndex % PODS_PER_SUBNET) + 1}`
     // Mark the Pod as waiting first, so that a Node update during `mount` is not missed.
     if (!this.deletedPodUids.has(uid)) this.podsAwaitingDisks.set(uid, pod)
     const canStart = deletionTimestamp !== undefined || (await this.mounts.mount(pod))

@@ -147,6 +147,7 @@ async function startComponents(processes: ProcessManager, options: RealControlPl
   const secret = randomUUID()
   const tokenOf = (user: string): string => `${secret}-${user.replace(':', '-')}`
   const nodeUsers = Array.from({ length: nodes?.count ?? 0 }, (_, index) => `system:node:node-${index + 1}`)
+  // The columns of the token file are the token, the user name, the UID and the groups.
   const tokens = [...Object.values(USERS), ...nodeUsers].map(
     (user) => `${[tokenOf(user), user, user, ...groupsOf(user)].join()}\n`,
   )

@@ -14,6 +14,8 @@ const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
   exitCode === null && signalCode === null
 
 const START_TIMEOUT_MILLIS = 300_000
+const POLL_MILLIS = 250
+const LOG_TAIL_CHARACTERS = 2_000
 
 export class ProcessManager {
   private readonly folder = mkdtempSync(join(tmpdir(), 'vitrine-differential-'))
@@ -59,13 +61,16 @@ export class ProcessManager {
 
   /** Polls until the path returns 200. If a process exits first, rejects with the tail of its log. */
   async waitForPath(api: ApiClient, path: string): Promise<void> {
-    for (const deadline = Date.now() + START_TIMEOUT_MILLIS; Date.now() < deadline; await sleep(250)) {
-      for (const [name, child] of this.children)
-        if (!isRunning(child))
-          throw new Error(
-            `${name} has ended:\n${readFileSync(this.path(`${name}.log`), 'utf8').slice(-2_000)}`,
-          )
-      if ((await api.request('GET', path).catch(() => null))?.status === 200) return
+    const deadline = Date.now() + START_TIMEOUT_MILLIS
+    while (Date.now() < deadline) {
+      for (const [name, child] of this.children) {
+        if (isRunning(child)) continue
+        const log = readFileSync(this.path(`${name}.log`), 'utf8')
+        throw new Error(`${name} has ended:\n${log.slice(-LOG_TAIL_CHARACTERS)}`)
+      }
+      const response = await api.request('GET', path).catch(() => null)
+      if (response?.status === 200) return
+      await sleep(POLL_MILLIS)
     }
     throw new Error(`The real control plane did not respond to ${path}.`)
   }

@@ -1,5 +1,5 @@
-// Stores the statistics from the last recorded run of each comparison. `npm run guides` writes them into the
-// testers' guide, the only place where they are published.
+// Stores the statistics from the last recorded run of each comparison. `npm run guides` writes them into
+// docs/reference/model.md.
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { ComparisonStats } from './comparison.ts'
 

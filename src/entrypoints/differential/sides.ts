@@ -173,6 +173,11 @@ async function probe(api: ApiClient, deadline: number): Promise<void> {
   } while ((await api.request('DELETE', path)).status !== 200)
 }
 
+async function hasNotReadyTaint(api: ApiClient): Promise<boolean> {
+  const nodeList = await api.requestOrThrow('GET', '/api/v1/nodes')
+  return JSON.stringify(nodeList).includes('node.kubernetes.io/not-ready')
+}
+
 export async function withRealSide<T>(
   run: (side: Side) => Promise<T>,
   cluster: ClusterName = 'plain',
@@ -192,7 +197,8 @@ export async function withRealSide<T>(
     const deadline = Date.now() + SETTLE_TIMEOUT_MILLIS
     for (let quietProbes = 0; quietProbes < QUIET_PROBES; ) {
       await probe(api, deadline)
-      quietProbes = log.read().some(isProgress) || !kubelets.isIdle() ? 0 : quietProbes + 1
+      const isBusy = log.read().some(isProgress) || !kubelets.isIdle()
+      quietProbes = isBusy ? 0 : quietProbes + 1
     }
   }
   const takeWrites = async () => log.take()
@@ -209,11 +215,7 @@ export async function withRealSide<T>(
     await kubelets.start(nodes.items)
     // A new node is tainted until the node controller observes that it is ready.
     do await settle()
-    while (
-      JSON.stringify(await api.requestOrThrow('GET', '/api/v1/nodes')).includes(
-        'node.kubernetes.io/not-ready',
-      )
-    )
+    while (await hasNotReadyTaint(api))
     return await run({ api, settle, setPower: (node, isOn) => kubelets.setPower(node, isOn), takeWrites })
   } finally {
     kubelets.stop()

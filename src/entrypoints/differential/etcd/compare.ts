@@ -43,9 +43,11 @@ export function compareObservations(
     const second = secondRun[name]
     if (first === undefined || !agrees(first, second)) return []
     const isTime = typeof first === 'number' && typeof second === 'number'
-    const text = `${story}, ${name}: real ${isTime ? `${first} and ${second}` : first}; ours ${simulated[name] ?? 'absent'}`
+    const realText = isTime ? `${first} and ${second}` : first
+    const text = `${story}, ${name}: real ${realText}; ours ${simulated[name] ?? 'absent'}`
     if (findKnownDifference(text)?.cause === 'version') return []
-    return [{ text, isMatch: agrees(isTime ? (first + second) / 2 : first, simulated[name]) }]
+    const expected = isTime ? (first + second) / 2 : first
+    return [{ text, isMatch: agrees(expected, simulated[name]) }]
   })
 }
 

@@ -1,6 +1,5 @@
 // The init process of the Linux namespaces that isolate one etcd failure test. It runs the test case in its
 // JSON argument on a real control plane, and prints the log as JSON.
-// It exits when stdin closes, which happens even if the parent process is killed.
 import { startRealSide } from './real-side.ts'
 import { runStory } from './run-story.ts'
 

@@ -17,6 +17,7 @@ const formatError = ({ status, error }: Sample): string =>
 
 function findMostFrequent(values: readonly string[]): string | undefined {
   const count = (value: string): number => values.filter((other) => other === value).length
+  // The first sort breaks ties alphabetically.
   return [...new Set(values)].sort().sort((a, b) => count(b) - count(a))[0]
 }
 

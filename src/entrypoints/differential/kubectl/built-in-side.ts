@@ -15,14 +15,14 @@ export interface TimedOutcome extends Outcome {
 
 export function runBuiltIn(original: Session, line: string, files: HomeFiles): TimedOutcome {
   const cluster = copyCluster(original)
-  const { length } = cluster.branch.recording
+  const initialEventCount = cluster.branch.recording.length
   const { stdout, stderr, finalEvent } = runCommand(cluster, buildScript(line), TIME_LIMIT)
   return {
     exitCode: finalEvent?.exitCode ?? null,
     stdout: stdout + (finalEvent?.editor?.text ?? ''),
     stderr,
     durationMicros: cluster.branch.head - cluster.start,
-    objects: readWrittenObjects(cluster, length),
+    objects: readWrittenObjects(cluster, initialEventCount),
     files: mayWriteFiles(line) ? findChangedFiles(files, readHomeFiles(cluster)) : {},
   }
 }

@@ -64,8 +64,10 @@ export function readHomeFiles(cluster: Session): HomeFiles {
   const script = `for path in $(find . -type f); do printf '${SEPARATOR}%s${SEPARATOR}' "$path"; cat "$path"; done`
   const [, ...parts] = runCommand(cluster, buildScript(script)).stdout.split(SEPARATOR)
   const files: Record<string, string> = {}
-  for (let index = 0; index < parts.length; index += 2)
-    files[parts[index]?.slice('./'.length) ?? ''] = parts[index + 1] ?? ''
+  for (let index = 0; index < parts.length; index += 2) {
+    const [path = '', content = ''] = parts.slice(index, index + 2)
+    files[path.slice('./'.length)] = content
+  }
   return files
 }
 

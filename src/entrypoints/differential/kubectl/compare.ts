@@ -21,6 +21,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   // `serve` signs the token in a Secret again.
   [/ZXlK[\w+/]+=*/g, 'TOKEN'],
   [/(Client Version: v\d+\.\d+)\.\d+/g, '$1'],
+  // A generated name suffix, in the alphabet of upstream's `rand.String`.
   [/-[bcdfghj-np-tv-xz24-9]{5}\b/g, '-RANDOM'],
   [/\S*\/(LIVE|MERGED)(?:-\d+)?/g, '$1'],
   [/\S*kubectl-edit-[\w-]+/g, 'EDITED'],
@@ -110,10 +111,11 @@ export function compareOutcomes(
   const hasFailed = ({ exitCode }: Outcome): boolean => (exitCode ?? 0) !== 0
   if (hasFailed(real) && /forbidden/i.test(real.stderr) && !hasFailed(builtIn))
     return { verdict: 'bypass', details }
-  // A warning from the apiserver reaches both clients, and excuses nothing.
+  // A warning from the apiserver reaches both clients, so it doesn't explain a difference.
   const isDeclared = builtIn.stderr
     .split('\n')
     .some((text) => text.includes('not simulated') && !real.stderr.includes(text))
   if (isDeclared) return { verdict: 'declared', details }
-  return { verdict: parts.every((part) => part.startsWith('std')) ? 'output' : 'result', details }
+  const differsOnlyInOutput = parts.every((part) => part === 'stdout' || part === 'stderr')
+  return { verdict: differsOnlyInOutput ? 'output' : 'result', details }
 }

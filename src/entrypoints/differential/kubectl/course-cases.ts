@@ -42,10 +42,8 @@ function* visitLesson(name: string): Generator<Batch> {
   lesson.runChaptersUntil(() => false)
   const pending = [...lesson.actions]
   function* replayUntil(until: number): Generator<Batch> {
-    for (const { at, delivered, command } of pending.splice(
-      0,
-      pending.filter((action) => action.at <= until).length,
-    )) {
+    const dueCount = pending.filter((action) => action.at <= until).length
+    for (const { at, delivered, command } of pending.splice(0, dueCount)) {
       while (replay.branch.simulator.delivered < delivered) replay.branch.step()
       replay.branch.advanceClockTo(at)
       if (command.do === 'kubectl') {
@@ -105,17 +103,18 @@ function* visitExercise(name: string, settledClusters: Map<string, Session>): Ge
     advance(cluster, TYPING_DELAY)
     yield [extractQuotedCommands([exercise.intro.text, step.text, step.solutionText]), cluster]
     let statement = ''
-    let before = cluster
+    let clusterBeforeStatement = cluster
     for (const line of step.solution?.trimEnd().split('\n') ?? []) {
       if (statement === '') {
-        advance(cluster, TYPING_DELAY + seconds(Number(/^#wait (\d+)/.exec(line)?.[1] ?? 0)))
-        before = copyCluster(cluster)
+        const waitSeconds = Number(/^#wait (\d+)/.exec(line)?.[1] ?? 0)
+        advance(cluster, TYPING_DELAY + seconds(waitSeconds))
+        clusterBeforeStatement = copyCluster(cluster)
       }
       statement += `${line}\n`
       const { finalEvent } = runCommand(cluster, { do: 'kubectl', line, files: {}, typed: true })
       // The shell prompts for the rest of an incomplete statement.
       if (finalEvent?.prompt?.trim() === '>') continue
-      yield [extractCommands(statement), before]
+      yield [extractCommands(statement), clusterBeforeStatement]
       statement = ''
     }
   }
@@ -130,9 +129,8 @@ export function* generateCourseCases(isSelected: (source: string) => boolean): G
     .map(dirname)
   for (const source of [...scenarioNames(), ...exercises].filter(isSelected)) {
     const seenLines = new Set<string>()
-    for (const [lines, cluster] of exercises.includes(source)
-      ? visitExercise(source, settledClusters)
-      : visitLesson(source))
+    const batches = exercises.includes(source) ? visitExercise(source, settledClusters) : visitLesson(source)
+    for (const [lines, cluster] of batches)
       for (const line of lines) {
         if (seenLines.has(line)) continue
         seenLines.add(line)

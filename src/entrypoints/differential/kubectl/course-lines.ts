@@ -1,17 +1,21 @@
 // Extracts the kubectl commands from the scripts and texts of the course.
 import { parseCommands } from '../../../tools/shared/parse-commands.ts'
 
+const HERE_DOCUMENT = /^ *<<-? *['"]?(\w+)['"]?\n[\s\S]*?\n\1$/m
+/** `~/` or `/root/` at the start of an argument or a flag's value. */
+const HOME_PREFIX = /(?<=[ =])(?:~|\/root)\//g
+
 /** Returns each kubectl command with its here-document, but without the pipeline or redirection around it. */
 export function extractCommands(script: string): readonly string[] {
   return parseCommands(script).flatMap(({ values, rawArgs, before, after }) => {
     if (values[0] !== 'kubectl' || values.length === 1) return []
-    const [hereDocument = ''] =
-      /^ *<<-? *['"]?(\w+)['"]?\n[\s\S]*?\n\1$/m.exec(after.trimStart().startsWith('<<') ? after : '') ?? []
+    const hasHereDocument = after.trimStart().startsWith('<<')
+    const hereDocument = hasHereDocument ? (HERE_DOCUMENT.exec(after)?.[0] ?? '') : ''
     // The input of `-f -` is kept if it comes from the same line.
-    const input =
-      values.includes('-') && /\| *$/.test(before) ? before.slice(before.lastIndexOf('\n') + 1) : ''
+    const readsFromPipe = values.includes('-') && /\| *$/.test(before)
+    const input = readsFromPipe ? before.slice(before.lastIndexOf('\n') + 1) : ''
     // Both clients start in their home directory.
-    return `${input}${rawArgs.join(' ')}`.replaceAll(/(?<=[ =])(?:~|\/root)\//g, '') + hereDocument
+    return `${input}${rawArgs.join(' ')}`.replaceAll(HOME_PREFIX, '') + hereDocument
   })
 }
 

@@ -18,6 +18,7 @@ interface Fixtures {
 
 const FIXTURES_PATH = 'src/entrypoints/differential/kubectl/testdata/help-fixtures.yaml'
 
+/** Returns the indented lines under a heading, with continuation lines joined and comments removed. */
 const readSection = (page: string, title: string): readonly string[] =>
   (new RegExp(`^${title}:\\n((?: .*\\n|\\n)*)`, 'm').exec(page)?.[1] ?? '')
     .replaceAll(/\\\n\s*/g, '')
@@ -56,9 +57,8 @@ export function* generateHelpCases(
     return cluster
   }
   // The examples of `completion` install packages and edit the user's shell profile.
-  for (const { name } of COMMANDS.filter(
-    (command) => command.name !== 'completion' && isSelected(command.name),
-  ))
+  const commands = COMMANDS.filter(({ name }) => name !== 'completion' && isSelected(name))
+  for (const { name } of commands)
     for (const example of new Set(readExamples(program, [name]))) {
       const line = Object.entries(placeholders).reduce(
         (text, [pattern, value]) => text.replace(new RegExp(pattern, 'g'), value),

@@ -50,10 +50,8 @@ export const kubectl: Comparison = {
         const result = exclusion === undefined ? await runner.run(testCase) : null
         if (result === null) excludedCount++
         else results.push(result)
-        appendFileSync(
-          REPORT_PATH,
-          `${JSON.stringify(result ?? { ...testCase, exclusion: exclusion ?? 'the API is down' })}\n`,
-        )
+        const entry = result ?? { ...testCase, exclusion: exclusion ?? 'the API is down' }
+        appendFileSync(REPORT_PATH, `${JSON.stringify(entry)}\n`)
       }
     } finally {
       realKubectl.close()

@@ -38,7 +38,7 @@ const IDLE_MILLIS = 150
 const STEP_MICROS = 500_000
 /** The extra virtual time that the real client gets to finish, because latencies are random. */
 const SLACK_MICROS = 5_000_000
-/** How long a silent client may run, if the built-in one also kept running and if it exited. */
+/** How long the real client may stay silent, by whether the built-in one kept running or exited. */
 const SILENCE_LIMIT_MILLIS = { running: 1_500, exited: 7_000 }
 
 function createApiContext(session: Session): ApiContext {
@@ -76,12 +76,12 @@ export class RealKubectl {
   /** @param builtIn determines how far the paused clock advances while the real client waits */
   async run(original: Session, line: string, files: HomeFiles, builtIn: TimedOutcome): Promise<Outcome> {
     const session = copyCluster(original)
-    const { length } = session.branch.recording
+    const initialEventCount = session.branch.recording.length
     const context = createApiContext(session)
     let lastUrl: string | undefined
     const server = createServer(async (request, response) => {
       await serveKubernetes(context, request, response)
-      // A client that polls is waiting too.
+      // A repeated request doesn't count as activity, because a polling client waits for the clock.
       if (request.url === lastUrl) return
       lastUrl = request.url
       this.lastActivityMillis = performance.now()
@@ -93,7 +93,7 @@ export class RealKubectl {
     try {
       return {
         ...(await this.runShell(line, context, builtIn)),
-        objects: readWrittenObjects(session, length),
+        objects: readWrittenObjects(session, initialEventCount),
         files: mayWriteFiles(line) ? findChangedFiles(files, this.readHome()) : {},
       }
     } finally {
@@ -133,11 +133,11 @@ export class RealKubectl {
         this.lastActivityMillis = performance.now()
       })
     const closed = new Promise<boolean>((resolve) => child.once('close', () => resolve(true)))
-    const hasExited = builtIn.exitCode !== null
-    const until = cluster.now + builtIn.durationMicros + (hasExited ? SLACK_MICROS : 0)
+    const hasBuiltInExited = builtIn.exitCode !== null
+    const until = cluster.now + builtIn.durationMicros + (hasBuiltInExited ? SLACK_MICROS : 0)
     // After a quick command, silence more likely means a busy machine than a client that waits for the cluster.
     const idleMillis = builtIn.durationMicros < STEP_MICROS ? SILENCE_LIMIT_MILLIS.running : IDLE_MILLIS
-    const limitMillis = hasExited
+    const limitMillis = hasBuiltInExited
       ? SILENCE_LIMIT_MILLIS.exited + builtIn.durationMicros / 1_000
       : SILENCE_LIMIT_MILLIS.running
     while (!(await Promise.race([closed, sleep(POLL_MILLIS, false)]))) {
@@ -145,6 +145,7 @@ export class RealKubectl {
       if (silenceMillis < idleMillis) continue
       if (cluster.now < until) await clock.advance(Math.min(STEP_MICROS, until - cluster.now))
       else if (silenceMillis > limitMillis && child.pid !== undefined && child.exitCode === null) {
+        // A negative PID addresses the shell's whole process group.
         process.kill(-child.pid, 'SIGKILL')
         await closed
       }

@@ -27,13 +27,16 @@ const EXCLUSIONS: Readonly<Record<string, RegExp>> = {
   'prints a help page, which we word ourselves': / (?:--help|-h)\b/,
 }
 
+/** Drops the command after `--` and any here-document, leaving the arguments that kubectl interprets. */
+const getKubectlPart = (line: string): string => line.split(/ -- |<</)[0] ?? ''
+
 /** Returns why the line can't be compared, or undefined if it can. */
 export function findExclusion(line: string): string | undefined {
   const programs = ['kubectl', 'echo', ...FILTERS]
   if (parseCommands(line).some(({ values }) => !programs.includes(values[0] ?? '')))
     return 'needs another program'
-  const [localPart = ''] = line.split(/ -- |<</)
-  return Object.entries(EXCLUSIONS).find(([, pattern]) => pattern.test(localPart))?.[0]
+  const kubectlPart = getKubectlPart(line)
+  return Object.entries(EXCLUSIONS).find(([, pattern]) => pattern.test(kubectlPart))?.[0]
 }
 
 /** The user may read workloads, so most commands get past their first request before they are forbidden. */
@@ -87,8 +90,8 @@ export class CaseRunner {
 
 /** Reduces a line to its command, its subcommand or resource type, and the names of its flags. */
 function toCommandForm(line: string): string {
-  const [localPart = ''] = line.split(/ -- |<</)
-  const args = localPart.replace(/ (?:-n|--namespace)[ =]\S+/, '').split(' ')
+  const kubectlPart = getKubectlPart(line)
+  const args = kubectlPart.replace(/ (?:-n|--namespace)[ =]\S+/, '').split(' ')
   const [, command = '', operand = ''] = args
   const flags = args.filter((arg) => /^--?[a-z]/.test(arg)).map((flag) => flag.split('=')[0])
   const takesPodName = ['exec', 'logs', 'run'].includes(command) && !operand.includes('/')
@@ -105,8 +108,8 @@ export function* addRestrictedCases(cases: Iterable<KubectlCase>): Generator<Kub
     yield testCase
     const { group, line } = testCase
     const form = group === 'course' ? toCommandForm(line) : line
-    if (group === 'kinds' || seenForms.has(form) || /kubectl (?:config|kustomize)\b| --as[ =]/.test(line))
-      continue
+    const ignoresUser = /kubectl (?:config|kustomize)\b| --as[ =]/.test(line)
+    if (group === 'kinds' || seenForms.has(form) || ignoresUser) continue
     seenForms.add(form)
     yield {
       ...testCase,

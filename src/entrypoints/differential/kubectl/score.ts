@@ -3,7 +3,7 @@ import type { ComparisonResult } from '../comparison.ts'
 import type { Verdict } from './compare.ts'
 import type { CaseResult } from './run-case.ts'
 
-/** The share of each group's lines that may differ without saying so. */
+/** The share of each group's lines that may differ without a "not simulated" message. */
 const MAX_SILENT_RATIO: Readonly<Record<CaseResult['group'], number>> = {
   help: 0.03,
   kinds: 0.03,
@@ -26,7 +26,7 @@ export function scoreResults(results: readonly CaseResult[], excludedCount: numb
     summaries.push(
       `${group}: ${count('same')} of ${members.length} match, ${count('declared')} are declared as not simulated, and ${silentCount} differ silently (${count('result')} in their result, ${count('bypass')} by bypassing permissions)`,
     )
-    // The course's clusters are in motion, so there a result can also depend on the timing of the requests.
+    // The course's clusters haven't settled, so their results can also depend on the timing of the requests.
     const severeCount = group === 'help' ? count('result', 'bypass') : count('bypass')
     if (severeCount > 0 || silentCount > maxRatio * members.length) hasPassed = false
   }

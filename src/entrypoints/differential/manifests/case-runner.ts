@@ -33,6 +33,7 @@ interface Resource {
 const DRY_RUN_QUERY = '?dryRun=All&fieldValidation=Strict'
 const NAMESPACE = 'shop'
 const MAX_DISCOVERY_ATTEMPTS = 100
+const DISCOVERY_RETRY_MILLIS = 100
 const MAX_CONFLICT_RETRIES = 3
 
 /** Merges the manifest's values into the stored object, as a user who edits the object would. */
@@ -107,7 +108,7 @@ export class CaseRunner {
     const group = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}`
     // The real apiserver starts serving a custom resource shortly after its CRD is created, so retry
     // discovery.
-    for (let attempt = 0; attempt < MAX_DISCOVERY_ATTEMPTS; attempt++, await sleep(100)) {
+    for (let attempt = 0; attempt < MAX_DISCOVERY_ATTEMPTS; attempt++, await sleep(DISCOVERY_RETRY_MILLIS)) {
       const { resources } = (await this.server.request('GET', group)).body as {
         resources?: readonly Resource[]
       }

@@ -44,9 +44,10 @@ export function sampleCases(
     randomState = advanceStream(randomState)
     return list[Math.floor(streamValue(randomState) * list.length)]
   }
+  const weightOf = (cases: readonly ManifestCase[]): number => Math.ceil(Math.sqrt(cases.length) / 10)
   const slots = manifests
     .map(generateCases)
-    .flatMap((cases) => Array.from({ length: Math.ceil(Math.sqrt(cases.length) / 10) }, () => cases))
+    .flatMap((cases) => Array.from({ length: weightOf(cases) }, () => cases))
   const selectedCases = new Set<ManifestCase>()
   for (let slot = 0; selectedCases.size < count; slot++) {
     const cases = slots[slot % slots.length] ?? []

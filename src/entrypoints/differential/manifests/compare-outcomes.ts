@@ -54,8 +54,8 @@ export function compareOutcomes(real: Outcome, ours: Outcome): OutcomeDifference
     verdict: isAccepted(real) === isAccepted(ours) ? '' : bothOutcomes,
     status: real.status === ours.status ? '' : bothOutcomes,
   }
-  if (real.status === 422 && ours.status === 422)
-    return { ...common, fields: formatSetDifference(real.fields, ours.fields) }
+  const areBothInvalid = real.status === 422 && ours.status === 422
+  if (areBothInvalid) return { ...common, fields: formatSetDifference(real.fields, ours.fields) }
   if (!isAccepted(real) || !isAccepted(ours)) return common
   return {
     ...common,

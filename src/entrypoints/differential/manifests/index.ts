@@ -80,6 +80,7 @@ async function runOnSimulatedServer(
     try {
       outcomes.push(await ours.runner.run(testCase))
     } catch (error) {
+      // If the simulation has crashed, `stop` rejects with the exception behind the failed request.
       const cause = await ours.cluster.stop().then(
         () => error,
         (stopError) => stopError,
@@ -120,9 +121,8 @@ async function run({ seed, match, isRecording }: ComparisonOptions): Promise<Com
     const [realOutcome, ourOutcome] = [real[index], ours[index]]
     if (realOutcome === undefined || ourOutcome === undefined) return []
     if (ourOutcome instanceof Error || (ourOutcome.status >= 500 && realOutcome.status < 500)) {
-      failures.push(
-        `${name}\nours failed: ${ourOutcome instanceof Error ? ourOutcome.message : ourOutcome.body.message}`,
-      )
+      const message = ourOutcome instanceof Error ? ourOutcome.message : ourOutcome.body.message
+      failures.push(`${name}\nours failed: ${message}`)
       return []
     }
     const differences = compareOutcomes(realOutcome, ourOutcome)

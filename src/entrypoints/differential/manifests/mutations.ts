@@ -31,6 +31,7 @@ function listNumberReplacements(value: number): readonly Replacement[] {
   return [
     ['number', 'negative', -1],
     ['number', 'zero', 0],
+    // These exceed the ranges of a port and of an int32.
     ['number', 'large', 70_000],
     ['number', 'huge', 3_000_000_000],
     ['number', 'fraction', value + 0.5],
@@ -53,6 +54,7 @@ function listStringReplacements(value: string): readonly Replacement[] {
     [family, 'empty', ''],
     ['name', 'space', `${value.slice(0, 1)} ${value.slice(1)}`],
     ['name', 'underscore', `${value}_x`],
+    // These exceed the lengths of a DNS label (63) and of a DNS subdomain (253).
     ['name', 'long', value.padEnd(70, 'x')],
     ['name', 'too-long', value.padEnd(260, 'x')],
     ['type', 'number', 5],
@@ -111,17 +113,11 @@ function listFieldMutations(path: readonly PathSegment[], key: string, value: Js
     updateAtPath(dropField(object), targetPath, (parent) => ({ ...membersOf(parent), [newKey]: value }))
   const parentKeyIndex = path.findLastIndex((segment) => typeof segment === 'string')
   const outerPath = path.slice(0, Math.max(0, parentKeyIndex))
+  const capitalizedKey = key.replace(/\w/, (first) => first.toUpperCase())
   const mutations: Mutation[] = [
     { family: 'dropped', name: `${name} dropped`, apply: dropField },
     { family: 'misspelt', name: `${name} misspelt`, apply: moveTo(path, `${key.slice(0, -1)}q`) },
-    {
-      family: 'misspelt',
-      name: `${name} capital`,
-      apply: moveTo(
-        path,
-        key.replace(/\w/, (first) => first.toUpperCase()),
-      ),
-    },
+    { family: 'misspelt', name: `${name} capital`, apply: moveTo(path, capitalizedKey) },
     { family: 'misspelt', name: `${name} spaced`, apply: moveTo(path, `${key} x`) },
   ]
   if (path.length > 0)

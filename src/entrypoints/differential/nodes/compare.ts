@@ -27,7 +27,8 @@ const isWithinTolerance = (real: number, ours: number): boolean =>
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)
   const at = (index: number): number => sorted[index] ?? Number.NaN
-  return (at((sorted.length - 1) >> 1) + at(sorted.length >> 1)) / 2
+  const middle = (sorted.length - 1) / 2
+  return (at(Math.floor(middle)) + at(Math.ceil(middle))) / 2
 }
 
 /**
@@ -37,7 +38,8 @@ export function median(values: readonly number[]): number {
 function isMeasureWithinTolerance(name: string, real: number, ours: number): boolean {
   if (isQuestion(name)) return real === ours
   if (!name.endsWith(LOST_REQUESTS_SUFFIX)) return Math.abs(ours - real) <= 15
-  return real === 0 || ours === 0 ? real === ours : Math.abs(ours - real) <= Math.max(5, 0.3 * real)
+  if (real === 0 || ours === 0) return real === ours
+  return Math.abs(ours - real) <= Math.max(5, 0.3 * real)
 }
 
 type ObservedLines = Observation['lines'][Aspect]
@@ -53,10 +55,11 @@ function findDifferingLines({ stable, flaky }: RecordedLines, ours: ObservedLine
 
 /** Returns the rows whose order within their Pod differs between the two sides. */
 function findMisorderedRows({ stable }: RecordedLines, ours: ObservedLines): readonly string[] {
+  const podNameOf = (row: string): string => row.split(' ')[0] ?? ''
   const sortCommonRowsByPod = (rows: readonly string[]) =>
     rows
       .filter((row) => row in stable && ours.has(row))
-      .sort((a, b) => (a.split(' ')[0] ?? '').localeCompare(b.split(' ')[0] ?? ''))
+      .sort((a, b) => podNameOf(a).localeCompare(podNameOf(b)))
   const ourRows = sortCommonRowsByPod([...ours.keys()])
   return sortCommonRowsByPod(Object.keys(stable)).flatMap((row, index) =>
     ourRows[index] === row ? [] : `in another place: ${row}`,
@@ -69,9 +72,8 @@ function findMisorderedRows({ stable }: RecordedLines, ours: ObservedLines): rea
 export const findComparableValues = ({ stable }: RecordedLines, ours: ObservedLines) =>
   Object.entries(stable).flatMap(([line, real]) => {
     const ourValue = ours.get(line) ?? null
-    return ourValue !== null && isWithinTolerance(Math.max(...real), Math.min(...real))
-      ? [{ line, real, ourValue }]
-      : []
+    const realRunsAgree = isWithinTolerance(Math.max(...real), Math.min(...real))
+    return ourValue !== null && realRunsAgree ? [{ line, real, ourValue }] : []
   })
 
 export function compareStory(story: string, real: RecordedStory, ours: Observation): readonly Difference[] {

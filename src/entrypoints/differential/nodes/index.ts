@@ -70,11 +70,12 @@ export const nodes: Comparison = {
     const meetsThreshold = [agreement.rows, agreement.status, agreement.events].every(
       ([count, total]) => count >= MIN_AGREEMENT_RATIO * total,
     )
+    const isPartialRun = match !== ''
     return {
       summary: formatSummary(agreement, measures),
       stats: { ...agreement, ...measures },
       differences,
-      hasPassed: differences.length === 0 && (match !== '' || meetsThreshold),
+      hasPassed: differences.length === 0 && (isPartialRun || meetsThreshold),
     }
   },
 }

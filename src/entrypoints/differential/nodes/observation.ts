@@ -3,7 +3,7 @@
 import type { Event, Pod } from '../../../cluster/api/objects.ts'
 import { isJsonObject } from '../../../simulator/json.ts'
 import { MESSAGE_VERSION_REWRITES } from '../known-differences.ts'
-import { RANDOM_REPLACEMENTS } from '../stories/outcome.ts'
+import { isSuccessResponse, RANDOM_REPLACEMENTS } from '../stories/outcome.ts'
 import type { Story } from '../stories/story.ts'
 import { describeWrites } from '../writes/write-order.ts'
 import type { NodeStoryResult } from './timed-runner.ts'
@@ -107,7 +107,7 @@ export function observe({ nodes = 1, comparesWrites }: Story, result: NodeStoryR
       ]),
       events: countEvents(events),
       answers: indexLines([
-        ...result.answers.filter((response) => !/: 20\d$/.test(response)),
+        ...result.answers.filter((response) => !isSuccessResponse(response)),
         ...writes.flatMap(([key, lines]) => lines.map((line) => `writes, ${key}: ${line}`)),
       ]),
     },

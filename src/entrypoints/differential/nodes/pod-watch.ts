@@ -59,11 +59,9 @@ export class PodWatch {
   }
 
   private async consumeWatch(): Promise<never> {
-    for await (const { type, object } of this.side.api.streamLines<TableEvent>(
-      WATCH_PATH,
-      this.abortController.signal,
-      TABLE_HEADERS,
-    ))
+    const { signal } = this.abortController
+    const events = this.side.api.streamLines<TableEvent>(WATCH_PATH, signal, TABLE_HEADERS)
+    for await (const { type, object } of events)
       for (const { cells, object: pod } of object.rows ?? []) {
         const [name, ready, status, restarts] = cells.map(String)
         // Strip the age from the RESTARTS column. `recordRow` drops the duplicate rows that result from

@@ -82,22 +82,27 @@ export function writeRecording(name: string, { stories }: StoryLibrary, recordin
   writeFileSync(getRecordingPath(name), rows.map((cells) => `${cells.join('\t')}\n`).join(''))
 }
 
+function parseRow(row: string) {
+  const [story = '', aspect = '', marker = '', values = '', line = ''] = row.split('\t')
+  return { story, aspect, marker, values, line }
+}
+
 export function readRecording(name: string): Recording {
   const text = existsSync(getRecordingPath(name)) ? readFileSync(getRecordingPath(name), 'utf8') : ''
-  const rows = text.split('\n').flatMap((row) => (row === '' ? [] : [row.split('\t')]))
+  const rows = text
+    .split('\n')
+    .filter((row) => row !== '')
+    .map(parseRow)
   function parseStory(story: string): RecordedStory {
-    const findRows = (part: string, marker: string) =>
-      rows.filter((cells) => cells[0] === story && cells[1] === part && cells[2] === marker)
-    const parseStableLines = (part: string) =>
+    const findRows = (aspect: string, marker: string) =>
+      rows.filter((row) => row.story === story && row.aspect === aspect && row.marker === marker)
+    const parseStableLines = (aspect: string) =>
       Object.fromEntries(
-        findRows(part, STABLE_MARKER).map(([, , , values = '', line = '']) => [
-          line,
-          JSON.parse(`[${values}]`),
-        ]),
+        findRows(aspect, STABLE_MARKER).map(({ line, values }) => [line, JSON.parse(`[${values}]`)]),
       )
     const parseLines = (aspect: Aspect): RecordedLines => ({
       stable: parseStableLines(aspect),
-      flaky: findRows(aspect, FLAKY_MARKER).map((cells) => cells[4] ?? ''),
+      flaky: findRows(aspect, FLAKY_MARKER).map(({ line }) => line),
     })
     return {
       rows: parseLines('rows'),
@@ -107,7 +112,6 @@ export function readRecording(name: string): Recording {
       measures: parseStableLines('measures'),
     }
   }
-  return Object.fromEntries(
-    [...new Set(rows.map(([story = '']) => story))].map((story) => [story, parseStory(story)]),
-  )
+  const storyNames = [...new Set(rows.map(({ story }) => story))]
+  return Object.fromEntries(storyNames.map((story) => [story, parseStory(story)]))
 }

@@ -32,11 +32,12 @@ export function computeStatistics(results: readonly LibraryResult[]) {
     }),
   )
   const singleNodeStories = stories.filter(({ nodes }) => nodes === 1)
-  const countAgreement = (targetTopic: Topic): readonly [number, number] => [
-    singleNodeStories.filter(({ differences }) => !differences.some(({ topic }) => topic === targetTopic))
-      .length,
-    singleNodeStories.length,
-  ]
+  const countAgreement = (targetTopic: Topic): readonly [number, number] => {
+    const matchingStories = singleNodeStories.filter(({ differences }) =>
+      differences.every(({ topic }) => topic !== targetTopic),
+    )
+    return [matchingStories.length, singleNodeStories.length]
+  }
   const timedRows = singleNodeStories.flatMap(({ real, simulated }) =>
     findComparableValues(real.rows, simulated.lines.rows),
   )

@@ -59,7 +59,7 @@ class TimedStoryRunner {
   private readonly watch: PodWatch
   private readonly client: StoryClient
   private readonly answers: string[] = []
-  private readonly looks: FieldSnapshot[] = []
+  private readonly fieldSnapshots: FieldSnapshot[] = []
   private readonly measures: Record<string, number[]> = {}
   private readonly trafficStoppers = new Map<string, () => Promise<number>>()
   private nextRowIndex = 0
@@ -75,7 +75,7 @@ class TimedStoryRunner {
     { steps, comparesWrites = false }: Story,
     delaySeconds: number,
   ): StoryCoroutine<NodeStoryResult> {
-    const { side, watch, client, answers, looks, measures } = this
+    const { side, watch, client, answers, fieldSnapshots, measures } = this
     const { namespace } = client
     await client.send({ create: `namespaces/${namespace}` })
     yield* this.wait(delaySeconds)
@@ -87,20 +87,21 @@ class TimedStoryRunner {
     const pods = watch.listPods(namespace)
     yield* this.wait(EVENT_FLUSH_SECONDS)
     const events = await client.list<Event>('events')
-    const writes = (comparesWrites ? await side.takeWrites() : []).filter(
-      (write) => write.namespace === namespace,
-    )
+    const allWrites = comparesWrites ? await side.takeWrites() : []
+    const writes = allWrites.filter((write) => write.namespace === namespace)
     // Delete the Pods so that their probes and restarts don't take CPU time from other stories.
     await client.send({ delete: 'pods' })
-    return { rows, pods, events, looks, answers, measures, writes }
+    return { rows, pods, events, looks: fieldSnapshots, answers, measures, writes }
   }
 
   private async *runStep(rawStep: TimedStep): StoryCoroutine {
     const { client } = this
-    for (let run = 1; run <= (rawStep.repeat ?? 0); run++)
-      for (const step of rawStep.steps ?? [])
-        yield* this.runStep(JSON.parse(JSON.stringify(step).replaceAll('$RUN', String(run))))
-    if (rawStep.repeat !== undefined) return
+    if (rawStep.repeat !== undefined) {
+      for (let run = 1; run <= rawStep.repeat; run++)
+        for (const step of rawStep.steps ?? [])
+          yield* this.runStep(JSON.parse(JSON.stringify(step).replaceAll('$RUN', String(run))))
+      return
+    }
     const step = await client.resolvePlaceholders(rawStep)
     if (step.wait !== undefined) yield* this.wait(step.wait)
     else if (step.see !== undefined) yield* this.waitForRow(step.see)
@@ -114,23 +115,26 @@ class TimedStoryRunner {
     const { look, logs, powerOn, startKubelet, startRequests, stopRequests } = step
     const powerTarget = powerOn ?? step.powerOff
     const kubeletTarget = startKubelet ?? step.stopKubelet
-    if (look !== undefined) this.looks.push(await client.readField(look, step.at))
+    if (look !== undefined) this.fieldSnapshots.push(await client.readField(look, step.at))
     else if (logs !== undefined) this.answers.push(await this.fetchLogs(logs))
     else if (kubeletTarget !== undefined) await side.setKubelet(kubeletTarget, startKubelet !== undefined)
     else if (powerTarget !== undefined) {
       this.powerChangedAt = side.now()
       await side.setPower(powerTarget, powerOn !== undefined)
-    } else if (startRequests !== undefined)
-      this.trafficStoppers.set(
-        startRequests,
-        await side.startRequests(`${client.namespace}/${startRequests}`),
-      )
-    else if (stopRequests !== undefined) {
-      const lostCount = (await this.trafficStoppers.get(stopRequests)?.()) ?? Number.NaN
-      if (step.measure === undefined)
-        this.recordMeasure(`${stopRequests}: ${LOST_REQUESTS_SUFFIX}`, lostCount)
-      else this.recordMeasure(step.measure, Math.sign(lostCount))
-    } else this.answers.push(await client.send(step))
+    } else if (startRequests !== undefined) await this.startTraffic(startRequests)
+    else if (stopRequests !== undefined) await this.stopTraffic(stopRequests, step.measure)
+    else this.answers.push(await client.send(step))
+  }
+
+  private async startTraffic(service: string): Promise<void> {
+    this.trafficStoppers.set(service, await this.side.startRequests(`${this.client.namespace}/${service}`))
+  }
+
+  /** Records the number of lost requests or, for a `question`, whether any were lost (1 or 0). */
+  private async stopTraffic(service: string, question: string | undefined): Promise<void> {
+    const lostCount = (await this.trafficStoppers.get(service)?.()) ?? Number.NaN
+    if (question === undefined) this.recordMeasure(`${service}: ${LOST_REQUESTS_SUFFIX}`, lostCount)
+    else this.recordMeasure(question, Math.sign(lostCount))
   }
 
   private recordMeasure(name: string, value: number): void {
@@ -144,7 +148,8 @@ class TimedStoryRunner {
   }
 
   private async *wait(seconds: number): StoryCoroutine {
-    for (const end = this.side.now() + seconds; this.side.now() < end; ) yield
+    const end = this.side.now() + seconds
+    while (this.side.now() < end) yield
   }
 
   /**
@@ -158,7 +163,10 @@ class TimedStoryRunner {
   ): StoryCoroutine {
     const end = this.side.now() + within
     let isMet = await isDone()
-    for (; !isMet && this.side.now() <= end; isMet = await isDone()) yield
+    while (!isMet && this.side.now() <= end) {
+      yield
+      isMet = await isDone()
+    }
     if (isQuestion(measure)) this.recordMeasure(measure, Number(isMet))
     else if (!isMet) this.answers.push(`${TIMEOUT_MARKER}: ${description}`)
   }
@@ -222,12 +230,10 @@ export async function runTimedStories(
   const { resources, stories } = library
   const watch = new PodWatch(side)
   const isolatedGroups = stories.filter(({ isAlone }) => isAlone).map((story) => [story])
+  const concurrentGroup = stories.filter(({ isAlone }) => !isAlone)
+  const warmUpGroup = [createWarmUpStory(countRequiredNodes(library))]
   try {
-    for (const group of [
-      [createWarmUpStory(countRequiredNodes(library))],
-      stories.filter(({ isAlone }) => !isAlone),
-      ...isolatedGroups,
-    ]) {
+    for (const group of [warmUpGroup, concurrentGroup, ...isolatedGroups]) {
       const runningStories = new Map(
         group.map((story, index) => {
           const runner = new TimedStoryRunner(side, watch, new StoryClient(side.api, resources, story.name))

@@ -74,9 +74,9 @@ export async function captureRealRules(server: string): Promise<string> {
     writeFileSync(join(folder, 'kubeconfig'), buildKubeconfig(server))
     await once(relay.listen(join(folder, 'server.sock')), 'listening')
     const env = { PATH: buildSearchPath(), RELAY, PORT: port, NODE_JS: process.execPath }
-    return (
-      await promisify(execFile)('unshare', [...UNSHARE_FLAGS, 'sh', '-c', SCRIPT], { cwd: folder, env })
-    ).stdout
+    const args = [...UNSHARE_FLAGS, 'sh', '-c', SCRIPT]
+    const { stdout } = await promisify(execFile)('unshare', args, { cwd: folder, env })
+    return stdout
   } catch (error) {
     const stderr = error instanceof Error && 'stderr' in error ? error.stderr : ''
     throw new Error(String(stderr || error))

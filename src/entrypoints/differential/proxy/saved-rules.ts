@@ -18,16 +18,16 @@ const chainOf = (rule: string): string => rule.split(' ', 3).join(' ')
  * per-Service chain keep their order.
  */
 export function parseRules(output: string): readonly string[] {
+  // Each table starts with a line such as `*nat`.
   const rules = output.split(/^\*/m).flatMap((part) => {
     const [table, ...lines] = part.split('\n')
     return lines.map((line) => `${table} ${line}`)
   })
   const serviceRules = rules.filter((rule) => SERVICE_CHAIN_RULE.test(rule))
+  const serviceChains = [...new Set(serviceRules.map(chainOf))].sort()
   return [
     ...rules.filter((rule) => SHARED_CHAIN_RULE.test(rule)).sort(),
-    ...[...new Set(serviceRules.map(chainOf))]
-      .sort()
-      .flatMap((chain) => serviceRules.filter((rule) => chainOf(rule) === chain)),
+    ...serviceChains.flatMap((chain) => serviceRules.filter((rule) => chainOf(rule) === chain)),
   ]
 }
 
@@ -86,10 +86,11 @@ export async function captureSimulatedRules({
 
 /** With this seed, the CoreDNS Pods get the IP addresses that they have in the recording. */
 const SEED = 3
+const NODE_COUNT = 2
 
 /** Calls `use` with a cluster that has the Services from `services.ts`, and stops the cluster afterwards. */
 export async function withServices<T>(use: (cluster: SimulatedCluster) => Promise<T>): Promise<T> {
-  const cluster = await startSimulatedCluster(2, {}, SEED)
+  const cluster = await startSimulatedCluster(NODE_COUNT, {}, SEED)
   try {
     await createServices(cluster.api)
     await cluster.advance('15s')

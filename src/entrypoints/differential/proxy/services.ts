@@ -98,21 +98,25 @@ const CASES: readonly ServiceCase[] = [
 
 const SERVICES_PATH = '/api/v1/namespaces/default/services'
 const SLICES_PATH = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
+const MIN_NODE_PORT = 30_000
+/** The last port of each case's range is its health check port. */
+const NODE_PORTS_PER_CASE = 10
 
 /** @param caseNumber from 1 to 254, used to derive unique IP addresses and node ports */
 async function createService(api: ApiClient, serviceCase: ServiceCase, caseNumber: number): Promise<void> {
   const { name, type, ports = [{ port: 80, protocol: 'TCP' }] } = serviceCase
+  const firstNodePort = MIN_NODE_PORT + NODE_PORTS_PER_CASE * caseNumber
   const spec = {
     type,
     clusterIP: `10.96.100.${caseNumber}`,
     ports: ports.map((port, index) =>
-      type === 'ClusterIP' ? port : { ...port, nodePort: 30_000 + 10 * caseNumber + index },
+      type === 'ClusterIP' ? port : { ...port, nodePort: firstNodePort + index },
     ),
     ...(serviceCase.hasExternalIP === true ? { externalIPs: [`198.51.100.${caseNumber}`] } : {}),
     // Setting a class prevents the cluster's load balancer provider from assigning an IP address.
     ...(type === 'LoadBalancer' ? { loadBalancerClass: 'example.com/by-hand' } : {}),
     ...(type === 'LoadBalancer' && serviceCase.spec?.externalTrafficPolicy === 'Local'
-      ? { healthCheckNodePort: 30_009 + 10 * caseNumber }
+      ? { healthCheckNodePort: firstNodePort + NODE_PORTS_PER_CASE - 1 }
       : {}),
     ...serviceCase.spec,
   }

@@ -1,6 +1,5 @@
 // The init process of the sandbox. It runs a file of scripted test cases on real nodes and prints each result
 // as a line of JSON.
-// It exits when stdin closes, which happens even if the parent process is killed.
 import { readFileSync } from 'node:fs'
 import { countRequiredNodes, runTimedStories } from '../nodes/timed-runner.ts'
 import type { StoryLibrary } from '../stories/story.ts'

@@ -20,6 +20,7 @@ const getPodCidr = (node: number): string => `10.244.${node}.0/24`
 
 /** Matches the memory of a simulated node. */
 const MEMORY_KIB = 4 * 1024 * 1024
+const LOG_TAIL_CHARACTERS = 2_000
 
 /** Kubelet feature gates that exist in 1.34 and are enabled by default from 1.35. */
 export const NODE_FEATURES = { ContainerRestartRules: true, EnvFiles: true }
@@ -130,6 +131,7 @@ export class RealNode {
       stdio: ['ignore', log, log],
     })
     const { pid } = this.process
+    // The veth pair can be created only after `node.sh` has entered its network namespace.
     do {
       await sleep(50)
       if (this.process.exitCode !== null) throw new Error(`${this.name} has not booted:\n${this.tailLogs()}`)
@@ -155,9 +157,10 @@ export class RealNode {
 
   /** Returns the tail of each component's log. */
   tailLogs(): string {
+    // `a+` creates the log of a component that hasn't started, instead of throwing.
     return ['boot', 'containerd', 'kube-proxy', 'kubelet']
       .map((name) => readFileSync(join(this.folder, `${name}.log`), { encoding: 'utf8', flag: 'a+' }))
-      .map((text) => text.slice(-2_000))
+      .map((text) => text.slice(-LOG_TAIL_CHARACTERS))
       .join('\n')
   }
 }

@@ -40,14 +40,13 @@ export function findMissingNodePrerequisites(): readonly string[] {
   if (process.platform !== 'linux') return ['Linux']
   const busybox = findProgram('busybox')
   const hasCgroups = CGROUP_CONTROLLERS.split(' ').every(hasSeparateHierarchy)
+  const isBusyboxDynamic = busybox !== undefined && spawnSync('ldd', [busybox]).status === 0
   return [
     ...(process.getuid?.() === 0 ? [] : ['the rights of root']),
     ...(hasCgroups ? [] : [`cgroup v1, with a hierarchy for each of: ${CGROUP_CONTROLLERS}`]),
     ...(existsSync('/proc/sys/net/bridge') ? [] : ['the kernel module br_netfilter']),
     ...findMissingPrograms(PROGRAMS_BY_PACKAGE),
-    ...(busybox !== undefined && spawnSync('ldd', [busybox]).status === 0
-      ? [`a busybox that needs no libraries, unlike ${busybox}`]
-      : []),
+    ...(isBusyboxDynamic ? [`a busybox that needs no libraries, unlike ${busybox}`] : []),
     ...findMissingControlPlanePrograms(),
   ]
 }

@@ -45,15 +45,15 @@ export const stories: Comparison = {
       writeFileSync(RECORDING_PATH, `${JSON.stringify(Object.fromEntries(recorded), null, 2)}\n`)
     }
     const knownCount = results.length - matches.length - unknownMismatches.length
+    const isPartialRun = match !== ''
+    const meetsThreshold = matches.length >= MIN_AGREEMENT_RATIO * results.length
     return {
       summary: `${matches.length} of ${results.length} stories end in the same objects and Events; ${knownCount} differ in known ways.`,
       stats: { endings: [matches.length, results.length] },
       differences: unknownMismatches.map(({ name, differences }) =>
         [`story ${name}`, ...differences.filter(isUnknownDifference)].join('\n  '),
       ),
-      hasPassed:
-        unknownMismatches.length === 0 &&
-        (match !== '' || matches.length >= MIN_AGREEMENT_RATIO * results.length),
+      hasPassed: unknownMismatches.length === 0 && (isPartialRun || meetsThreshold),
     }
   },
 }

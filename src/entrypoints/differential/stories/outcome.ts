@@ -20,6 +20,9 @@ interface Event extends KubeObject {
   readonly message: string
 }
 
+/** True for a line of `answers` such as `POST pods: 201`. */
+export const isSuccessResponse = (line: string): boolean => /: 20\d$/.test(line)
+
 /** Placeholders for the random parts of any text. */
 export const RANDOM_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'UID'],
@@ -73,9 +76,9 @@ function buildHashReplacements(objects: readonly KubeObject[]): readonly (readon
     const deploymentRevision =
       'pod-template-hash' in labels ? annotations['deployment.kubernetes.io/revision'] : undefined
     const revision = 'revision' in object ? object.revision : deploymentRevision
-    return revision === undefined
-      ? []
-      : [[new RegExp(`\\b${name.split('-').at(-1)}\\b`, 'g'), `REVISION${revision}`]]
+    if (revision === undefined) return []
+    const hash = name.split('-').at(-1)
+    return [[new RegExp(`\\b${hash}\\b`, 'g'), `REVISION${revision}`]]
   })
 }
 
@@ -93,6 +96,7 @@ function flattenToLines(
     return Object.entries(value).flatMap(([key, member]) =>
       flattenToLines(member, `${path}.${normalize(key)}`, normalize),
     )
+  // Indexes are inserted after sorting, so that an item's original position can't affect the order.
   const items = value.map((item) => [...flattenToLines(item, `${path}[]`, normalize)].sort())
   if (UNORDERED_LISTS.test(path)) items.sort()
   return items.flatMap((lines, index) => lines.map((line) => line.replace(`${path}[]`, `${path}[${index}]`)))

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KNOWN_STORY_DIFFERENCES } from '../known-differences.ts'
 import type { Outcome } from './outcome.ts'
+import { isSuccessResponse } from './outcome.ts'
 import { STORIES_FOLDER } from './story.ts'
 
 export const RECORDING_PATH = join(STORIES_FOLDER, 'recorded.json')
@@ -22,5 +23,5 @@ const hashLines = (lines: readonly string[]): string =>
 /** Drops successful responses and replaces the lines of each object with a hash. */
 export function compactOutcome({ answers = [], events = [], ...objects }: Outcome): readonly string[] {
   const objectHashes = Object.entries(objects).map(([key, lines]) => `${key} ${hashLines(lines)}`)
-  return [...answers.filter((response) => !/: 20\d$/.test(response)), ...objectHashes.sort(), ...events]
+  return [...answers.filter((response) => !isSuccessResponse(response)), ...objectHashes.sort(), ...events]
 }

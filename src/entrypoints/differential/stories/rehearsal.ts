@@ -36,9 +36,12 @@ export async function* rehearse({ drain, rollOut }: Step, client: StoryClient): 
       await client.send({ evict: `pods/${metadata.name}` })
   } while (currentState !== previousState)
   const slices = await client.list<EndpointSlice>('endpointslices')
+  const hasUnavailableSlice = slices.some(
+    ({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready === true),
+  )
   const isStuck =
     pods.some(isOnDrainedNode) ||
     (rollOut !== undefined && !(await client.list<Deployment>('deployments')).every(isRolledOut)) ||
-    slices.some(({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready === true))
+    hasUnavailableSlice
   return formatVerdict(isStuck, pods.filter(({ status }) => status.phase === 'Pending').length)
 }

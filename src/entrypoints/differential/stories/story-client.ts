@@ -37,8 +37,8 @@ export class StoryClient {
 
   /** Returns the response body, which is a `Status` if the request was rejected. */
   async get<Body>(target: string, query = ''): Promise<Partial<Body>> {
-    return (await this.api.request<Body>('GET', buildApiPath(this.resources, this.namespace, target) + query))
-      .body
+    const path = buildApiPath(this.resources, this.namespace, target)
+    return (await this.api.request<Body>('GET', path + query)).body
   }
 
   async list<Item = KubeObject>(resource: string, query = ''): Promise<readonly Item[]> {

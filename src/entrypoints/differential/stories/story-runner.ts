@@ -74,15 +74,25 @@ export class StoryRunner {
     const [next] = this.steps
     if (next === undefined) return false
     const step = await this.client.resolvePlaceholders(next)
-    if ((step.drain ?? step.rollOut) !== undefined) {
-      if (!(await this.continueRehearsal(step))) return true
-    } else if (step.until === undefined) await this.perform(step)
-    else if (!new RegExp(step.shows ?? '').test(JSON.stringify(await this.client.get(step.until)))) {
-      if (this.waitedRounds++ < MAX_WAITING_ROUNDS) return true
-      this.answers.push(`${step.until} ${TIMEOUT_MARKER} ${step.shows}`)
+    const hasFinished = await this.continueStep(step)
+    if (hasFinished) {
+      this.waitedRounds = 0
+      this.steps.shift()
     }
-    this.waitedRounds = 0
-    this.steps.shift()
+    return true
+  }
+
+  /** Runs one round of a step. Returns true if the step has finished or timed out. */
+  private async continueStep(step: Step): Promise<boolean> {
+    if ((step.drain ?? step.rollOut) !== undefined) return this.continueRehearsal(step)
+    if (step.until === undefined) {
+      await this.perform(step)
+      return true
+    }
+    const pattern = new RegExp(step.shows ?? '')
+    if (pattern.test(JSON.stringify(await this.client.get(step.until)))) return true
+    if (this.waitedRounds++ < MAX_WAITING_ROUNDS) return false
+    this.answers.push(`${step.until} ${TIMEOUT_MARKER} ${step.shows}`)
     return true
   }
 
@@ -97,7 +107,8 @@ export class StoryRunner {
       isRelatedVolumeObject(item, this.client.namespace, objects)
     for (const [name, resource] of Object.entries(this.client.resources)) {
       const { apiVersion, kind, isClusterWide, isCompared = true } = resource
-      for (const item of isCompared ? await this.client.list(name) : [])
+      if (!isCompared) continue
+      for (const item of await this.client.list(name))
         if (!isClusterWide || belongsToStory(item)) objects.push({ ...item, apiVersion, kind })
     }
     return objects

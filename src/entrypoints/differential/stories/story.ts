@@ -192,13 +192,11 @@ export function buildStepRequest(resources: Resources, step: Step): StepRequest 
     const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, ...members }
     return { method: 'POST', target: `${target}/eviction`, body }
   }
-  const buildBody = (spec: JsonObject): Json =>
-    podAt === undefined || Object.keys(spec).length === 0
-      ? members
-      : applyMergePatch(
-          podAt.split('.').reduceRight((inner: JsonObject, key) => ({ [key]: inner }), spec),
-          members,
-        )
+  const buildBody = (podSpec: JsonObject): Json => {
+    if (podAt === undefined || Object.keys(podSpec).length === 0) return members
+    const nestedSpec = podAt.split('.').reduceRight((inner: JsonObject, key) => ({ [key]: inner }), podSpec)
+    return applyMergePatch(nestedSpec, members)
+  }
   if (patch !== undefined) {
     const containers =
       container === undefined ? {} : { containers: [{ name: DEFAULT_CONTAINER.name, ...container }] }

@@ -15,11 +15,10 @@ export const writes: Comparison = {
     const allDifferences = diffPhases(real, await withSimulatedSide(runPhases))
     const differences = allDifferences.filter(isUnknownDifference)
     const count = Object.values(real).flatMap(Object.keys).length
+    const onlyRealCount = allDifferences.filter((line) => line.includes(': real: ')).length
     return {
       summary: `${count} sequences and counts of writes are compared; ${allDifferences.length - differences.length} differences are known, and ${differences.length} are not.`,
-      stats: {
-        sequences: [count - allDifferences.filter((line) => line.includes(': real: ')).length, count],
-      },
+      stats: { sequences: [count - onlyRealCount, count] },
       differences,
       hasPassed: differences.length === 0,
     }

@@ -35,12 +35,11 @@ const formatWrite = ({ user, verb, resource }: ApiWrite): string => `${user} ${v
 /** @param kubelets with `fake`, kubelet Events are ignored, because fake kubelets don't send any */
 export function describeWrites(rawWrites: readonly ApiWrite[], kubelets: 'fake' | 'real'): Outcome {
   const writes = rawWrites.map((write) => ({ ...write, user: toComponentName(write.user) }))
+  const isIgnoredEvent = (write: ApiWrite): boolean =>
+    kubelets === 'fake' && isEvent(write) && write.user === 'kubelet'
   // Events are sent asynchronously, so their count is deterministic but their order is not.
   const countedWrites = writes
-    .filter(
-      (write) =>
-        !isStatusWrite(write) && !(isEvent(write) && write.user === 'kubelet' && kubelets === 'fake'),
-    )
+    .filter((write) => !isStatusWrite(write) && !isIgnoredEvent(write))
     .map(formatWrite)
   const orderedWrites = writes.filter((write) => !isEvent(write))
   // Each of these writes causes the next one, including the kubelet's first status update.
@@ -77,6 +76,7 @@ export async function runPhases(side: Side): Promise<Readonly<Record<string, Out
     steps: Object.values(PHASES),
   })
   const outcomes: Record<string, Outcome> = {}
+  // The runner's first step creates the namespace. Its writes are discarded.
   for (const phase of ['namespace', ...Object.keys(PHASES)]) {
     await runner.runNextStep()
     await side.settle()
