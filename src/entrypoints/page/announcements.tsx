@@ -12,20 +12,18 @@ import { describeRow } from './describe-row.ts'
 
 /** Moving the focus interrupts a screen reader, so announcements wait until the page has settled. */
 const DEBOUNCE_MILLIS = 700
+const MAX_ANNOUNCED_MESSAGES = 2
 
 function useCurrentMessages(): string {
   const { diagram } = useTexts()
   const isExercise = usePractice() !== null
   const hasCaption = useIsWalkthroughLayout()
   const isEnabled = useIsLab() && !isExercise && !hasCaption
-  return useView(({ clock, current }) =>
-    isEnabled && !clock.playing
-      ? current
-          .slice(-2)
-          .map((row) => describeRow(row, diagram))
-          .join(' · ')
-      : '',
-  )
+  return useView(({ clock, current }) => {
+    if (!isEnabled || clock.playing) return ''
+    const rows = current.slice(-MAX_ANNOUNCED_MESSAGES)
+    return rows.map((row) => describeRow(row, diagram)).join(' · ')
+  })
 }
 
 export function Announcements() {

@@ -168,6 +168,9 @@ function Page() {
   const hidesMainView = dropScreen || (isPracticing && !showsExerciseDiagram && !isPostmortemVisible)
   const hidesLastCommand =
     (embed && !isCustomLesson) || isPracticing || hasDock || barMode !== null || isWalkthroughLayout
+  const followsLesson = hasLesson && !hasDock && !hasTimeline && !present && !embed && draft === null
+  const practiceLayout = showsExerciseDiagram ? 'map' : 'terminal'
+  const acceptsDrops = dropScreen || (isOpen && !hasLesson && !isPracticing)
   useDocumentAttributes()
   useKeys()
   useStopAutoplayAtEnd()
@@ -194,14 +197,14 @@ function Page() {
         data-view={activeView}
         data-band={isBandLayout}
         data-walkthrough={isWalkthroughLayout}
-        data-follows-lesson={hasLesson && !hasDock && !hasTimeline && !present && !embed && draft === null}
+        data-follows-lesson={followsLesson}
         data-output={explainsOutput}
         data-editing={draft !== null}
         data-timeline={hasTimeline}
         data-bar={barMode ?? undefined}
         data-tools={isLab || isPracticing || (isTerminalOpen && barMode === null)}
         data-exercise-subject={exerciseSubject}
-        data-practice={isPracticing ? (showsExerciseDiagram ? 'map' : 'terminal') : undefined}
+        data-practice={isPracticing ? practiceLayout : undefined}
       >
         <div className="diagram-area">
           {embed || present ? <HiddenTitle /> : null}
@@ -235,9 +238,7 @@ function Page() {
         </Suspense>
       </main>
       <ScreenReaderLog />
-      <Suspense fallback={null}>
-        {dropScreen || (isOpen && !hasLesson && !isPracticing) ? <DropLayer /> : null}
-      </Suspense>
+      <Suspense fallback={null}>{acceptsDrops ? <DropLayer /> : null}</Suspense>
       {blank ? <div className="blank" role="status" aria-label={texts.blank} /> : null}
     </div>
   )

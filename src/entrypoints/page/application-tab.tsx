@@ -27,7 +27,8 @@ function selectDetailView({ scenario, lesson, diagram }: View): DetailView | nul
   const services = Object.values(diagram.workloads).filter(
     (workload) => workload.kind === 'Service' && isUserWorkload(workload),
   )
-  return nodes.length > MAX_NODES || (stepDetailView === 'row' && services.length > 1) ? null : stepDetailView
+  if (nodes.length > MAX_NODES) return null
+  return stepDetailView === 'row' && services.length > 1 ? null : stepDetailView
 }
 
 export function ApplicationTab() {

@@ -16,6 +16,8 @@ import { select } from '../../ui/store/selection.ts'
 import { refetchQueries } from '../../ui/store/use-backend-query.ts'
 import { useView, waitForView } from '../../ui/store/view.ts'
 
+const DEFAULT_EVENT_LIMIT = 200
+
 /** Waits for two animation frames: one for React to update the DOM, and one for the browser to paint. */
 const waitForPaint = (): Promise<void> =>
   new Promise((resolve) => {
@@ -55,12 +57,11 @@ const isRecord = (value: unknown): value is object => typeof value === 'object' 
  */
 function toPosition(position: PositionInput): Position {
   if (typeof position === 'number') return { at: position }
-  if (typeof position !== 'string') {
-    if (!isRecord(position) || !('at' in position) || typeof position.at !== 'string')
-      return position as Position
+  if (typeof position === 'string')
+    return position === 'start' || position === 'head' ? { end: position } : { step: position }
+  if (isRecord(position) && 'at' in position && typeof position.at === 'string')
     return { at: parseMicros(position.at) ?? Number.NaN }
-  }
-  return position === 'start' || position === 'head' ? { end: position } : { step: position }
+  return position as Position
 }
 
 async function typeLine(line: string): Promise<OutputView> {
@@ -95,7 +96,8 @@ const getLastCommand = (): CommandView | undefined =>
 /** True if a command newer than `seq` has ended or waits for input. */
 function hasPromptSince(seq: number): boolean {
   const last = getLastCommand()
-  return last !== undefined && last.seq > seq && (last.exitCode ?? last.prompt ?? last.editor) !== null
+  if (last === undefined || last.seq <= seq) return false
+  return (last.exitCode ?? last.prompt ?? last.editor) !== null
 }
 
 /** The output of the newest command in the terminal. */
@@ -182,7 +184,7 @@ export function installAutomation(opened: Promise<void>): void {
     events: async (filter = {}, ...extraArgs: unknown[]) =>
       callAndPaint(
         'events',
-        isRecord(filter) ? { level: 'story', limit: 200, ...filter } : filter,
+        isRecord(filter) ? { level: 'story', limit: DEFAULT_EVENT_LIMIT, ...filter } : filter,
         ...extraArgs,
       ),
     log: (...extraArgs: unknown[]) => callAndPaint('log', ...extraArgs),

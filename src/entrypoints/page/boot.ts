@@ -119,9 +119,9 @@ const reportFailure = (error: unknown): void => notify(getErrorMessage(error))
 function resolveInitialUrlParams(): PageUrlParams {
   const query = new URLSearchParams(window.location.search)
   const urlParams = parsePageUrl(window.location.search, window.location.hash)
-  const isStartPage =
-    isStartPageUrl({ ...urlParams, embed: false }) &&
-    ![urlParams.notes, urlParams.results, urlParams.teach, urlParams.test, urlParams.progress].includes(true)
+  const { notes, results, teach, test, progress } = urlParams
+  const namesOtherPage = notes || results || teach || test || progress
+  const isStartPage = isStartPageUrl({ ...urlParams, embed: false }) && !namesOtherPage
   if (!hasPackedLesson || !isStartPage || query.has(START_PAGE_PARAM)) return urlParams
   query.set('file', PACKED_LESSON)
   window.history.replaceState(null, '', buildPageUrl(query))
@@ -206,11 +206,12 @@ async function showPractice(
  */
 async function showSidePage({ teach, progress }: PageUrlParams): Promise<ComponentType> {
   const { language } = useSettings.getState()
-  const page = teach
-    ? import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage)
-    : progress
-      ? import('../../ui/course/progress-page/progress-page.tsx').then(({ ProgressPage }) => ProgressPage)
-      : import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
+  const loadPage = (): Promise<ComponentType> => {
+    if (teach) return import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage)
+    if (!progress) return import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
+    return import('../../ui/course/progress-page/progress-page.tsx').then(({ ProgressPage }) => ProgressPage)
+  }
+  const page = loadPage()
   installAutomation(page.then(() => {}))
   await (teach ? loadLazyTexts(language) : loadPathIndex(language))
   return page
@@ -254,7 +255,8 @@ function openPastedLink(): void {
   if (useMode.getState().report && window.history.state !== null) return
   const { search, hash } = window.location
   const urlParams = parsePageUrl(search, hash)
-  if (urlParams.shared !== null && document.getElementById(urlParams.shared) !== null) return
+  const isAnchor = urlParams.shared !== null && document.getElementById(urlParams.shared) !== null
+  if (isAnchor) return
   // The Lab may have replaced the start page without a reload, and the Back button must return there.
   const isOtherPage = urlParams.exercise !== null || urlParams.incident !== null || isStartPageUrl(urlParams)
   if (isOtherPage) return urlParams.shared === null ? window.location.reload() : reloadWith(null)
@@ -362,14 +364,14 @@ async function openFromUrl(urlParams: PageUrlParams): Promise<void> {
     // A shared session includes its position.
     const effectiveParams = urlParams.shared === null ? urlParams : { ...urlParams, position: null }
     const options = { ...toOpenOptions(effectiveParams, DEFAULT_SCENARIO), ...getResumePosition(urlParams) }
-    if (Object.keys(options).length === 1 && urlParams.task === null) {
+    const namesOnlyScenario = Object.keys(options).length === 1 && urlParams.task === null
+    if (namesOnlyScenario) {
       const missedQuestions = findMissedQuestions(urlParams)
-      if (
-        missedQuestions.length > 0 &&
-        (await (await loadReview()).beginReview(missedQuestions, options.scenario))
-      )
-        return
-      // If the URL names only a scenario, show its first frame without waiting for the simulation.
+      if (missedQuestions.length > 0) {
+        const hasStartedReview = await (await loadReview()).beginReview(missedQuestions, options.scenario)
+        if (hasStartedReview) return
+      }
+      // The precomputed frame appears without waiting for the simulation.
       showFirstFrame(options.scenario)
     }
     try {
@@ -403,13 +405,8 @@ function findMissedQuestions({ scenario, present, embed }: PageUrlParams): reado
  */
 function getResumePosition(urlParams: PageUrlParams): Pick<OpenOptions, 'position'> {
   const { scenario, seed, nodes, etcd, position, shared, embed, present } = urlParams
-  if (
-    scenario === null ||
-    embed ||
-    present ||
-    [seed, nodes, etcd, position, shared].some((value) => value !== null)
-  )
-    return {}
+  const hasOverrides = [seed, nodes, etcd, position, shared].some((value) => value !== null)
+  if (scenario === null || embed || present || hasOverrides) return {}
   const lesson = findLesson(scenario)
   const lessonStep = lesson === undefined ? 1 : getResumeStep(lesson, useProgress.getState())
   const step = lesson?.lastMilestones[lessonStep - 1]
@@ -438,10 +435,7 @@ async function openFallback(
     )
   } else {
     notify(app.scenarioNotFound(options.scenario, names.join(', ')))
-    await call('open', { ...pickScenarioAndSeed(options), scenario: DEFAULT_SCENARIO })
+    const { seed } = options
+    await call('open', { scenario: DEFAULT_SCENARIO, ...(seed === undefined ? {} : { seed }) })
   }
-}
-
-function pickScenarioAndSeed({ scenario, seed }: { readonly scenario: string; readonly seed?: number }) {
-  return seed === undefined ? { scenario } : { scenario, seed }
 }

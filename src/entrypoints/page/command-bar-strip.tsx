@@ -17,7 +17,8 @@ export function useCommandBarMode(): 'handsOn' | 'typed' | 'task' | null {
     if (!isHandsOnEnabled || lesson === null) return null
     if (lesson.challenge !== null) return 'task'
     if (lesson.isOffScript) return null
-    return lesson.handsOnSteps === 'all' ? 'typed' : hasHandsOnStep ? 'handsOn' : null
+    if (lesson.handsOnSteps === 'all') return 'typed'
+    return hasHandsOnStep ? 'handsOn' : null
   })
 }
 

@@ -34,14 +34,13 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const areToolsOpen = useSettings(({ tools }) => tools)
   const isToolsPane = usePane(({ pane }) => pane === 'tools')
   const isReplaying = useView(({ clock }) => clock.isReplay)
-  const activeTool =
-    hasTools && !isReplaying && (areToolsOpen || isToolsPane)
-      ? (TOOLS.find(({ id }) => id === selectedTabId) ?? TOOLS[0])
-      : undefined
+  const showsTool = hasTools && !isReplaying && (areToolsOpen || isToolsPane)
+  const activeTool = showsTool ? (TOOLS.find(({ id }) => id === selectedTabId) ?? TOOLS[0]) : undefined
   const [hasInteracted, setHasInteracted] = useState(false)
   const hasManyWorkloads = useView(
     ({ application }) => (application?.workloads.length ?? 0) > COLLAPSE_WORKLOAD_THRESHOLD,
   )
+  const isCollapsed = hasManyWorkloads && !hasInteracted && activeTool === undefined
   const noteInteraction = (): void => setHasInteracted(true)
   return (
     <div
@@ -50,7 +49,7 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
       data-docked
       data-replay={isReplaying}
       data-tool={activeTool !== undefined}
-      data-low={hasManyWorkloads && !hasInteracted && activeTool === undefined}
+      data-low={isCollapsed}
       onInput={noteInteraction}
       onPointerUp={noteInteraction}
     >

@@ -38,7 +38,8 @@ export function installDropHandlers(): void {
     useDrag.setState({ isOver: true })
   })
   document.addEventListener('dragleave', ({ relatedTarget }) => {
-    if (relatedTarget === null) useDrag.setState({ isOver: false })
+    const hasLeftWindow = relatedTarget === null
+    if (hasLeftWindow) useDrag.setState({ isOver: false })
   })
   document.addEventListener('drop', (event) => {
     useDrag.setState({ isOver: false })

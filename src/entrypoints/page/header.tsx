@@ -44,15 +44,17 @@ function ClusterHeader() {
   const views = useViewSection()
   if (scenario === null) return <PageHeader />
   const isEditing = draft !== null
+  const canEdit = !isRemoteCluster && (showsLabTools || scenario.hasSteps === true)
+  const canStartOver = !hasLesson && !isRemoteCluster && !experiment
   const actions = [
     hasLesson && {
       label: showsLabTools ? texts.lessonOnly : texts.takeToLab,
       run: () => setLab(!showsLabTools),
     },
     { label: texts.share, run: () => openDialog('share') },
-    !isRemoteCluster && (showsLabTools || scenario.hasSteps === true) && editorEntry,
+    canEdit && editorEntry,
     presentEntry,
-    !hasLesson && !isRemoteCluster && !experiment && { label: texts.startOver, run: startOver },
+    canStartOver && { label: texts.startOver, run: startOver },
     canAutoplay && {
       label: isAutoplaying ? lessonTexts.stopAutoplay : lessonTexts.autoplay,
       run: () => setAutoplay(!isAutoplaying),

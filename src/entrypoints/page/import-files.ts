@@ -15,6 +15,9 @@ import { enterLab, openOrShowErrors } from './user-application.ts'
 
 const loadExercises = () => import('../../features/practice/ui/exercise/folders/imported.ts')
 
+const getOnlyFile = (inputFiles: readonly InputFile[]): InputFile | undefined =>
+  inputFiles.length === 1 ? inputFiles[0] : undefined
+
 async function isSessionFile({ file }: InputFile): Promise<boolean> {
   const text = await file.slice(0, MAX_FILE_BYTES).text()
   const isLesson = /^(?:steps|chapters|topology):/m.test(text) && !/^(?:apiVersion|kind):/m.test(text)
@@ -32,9 +35,9 @@ async function hasExercises(inputFiles: readonly InputFile[]): Promise<boolean> 
 
 /** If the input is a single ZIP file, returns the files in it. */
 async function expandZip(inputFiles: readonly InputFile[]): Promise<readonly InputFile[]> {
-  const [first, second] = inputFiles
-  if (first === undefined || second !== undefined || !/\.zip$/i.test(first.path)) return inputFiles
-  const { name, files } = await (await loadExercises()).importZip(first.file)
+  const onlyFile = getOnlyFile(inputFiles)
+  if (onlyFile === undefined || !/\.zip$/i.test(onlyFile.path)) return inputFiles
+  const { name, files } = await (await loadExercises()).importZip(onlyFile.file)
   return Object.entries(files).map(([path, content]) => ({
     path: `${name}/${path}`,
     file: new File([typeof content === 'string' ? content : new Uint8Array(content)], path),
@@ -42,9 +45,9 @@ async function expandZip(inputFiles: readonly InputFile[]): Promise<readonly Inp
 }
 
 async function openByType(inputFiles: readonly InputFile[]): Promise<void> {
-  const [first, second] = inputFiles
-  if (first !== undefined && second === undefined && (await isSessionFile(first))) {
-    await openFile(first.path, first.file)
+  const onlyFile = getOnlyFile(inputFiles)
+  if (onlyFile !== undefined && (await isSessionFile(onlyFile))) {
+    await openFile(onlyFile.path, onlyFile.file)
     return enterLab(null)
   }
   if (!(await hasExercises(inputFiles))) return openOrShowErrors(await readApplicationFiles(inputFiles))

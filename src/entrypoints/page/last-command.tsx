@@ -34,8 +34,8 @@ const NO_HIGHLIGHTS: readonly string[] = []
  * last lines only report that the command gave up.
  */
 function collectErrors({ exitCode, output }: CommandView): string {
-  const errors =
-    exitCode === 0 || exitCode === SIGINT_EXIT_CODE ? [] : output.filter(({ stream }) => stream === 'stderr')
+  if (exitCode === 0 || exitCode === SIGINT_EXIT_CODE) return ''
+  const errors = output.filter(({ stream }) => stream === 'stderr')
   const lines = errors.flatMap(({ text }) => text.split('\n')).filter((line) => !/^Warning: |^$/.test(line))
   return [...new Set(lines)].join('\n')
 }
@@ -46,24 +46,25 @@ export function LastCommand() {
   const stepStart = useView(({ lesson }) => (lesson?.isOffScript === false ? lesson.since : null))
   const recentCommands = useTerminal().filter(({ at }) => at >= (stepStart ?? start))
   const typedCommand = useView((view) => getActiveLesson(view)?.completedHandsOnStep?.command ?? null)
-  const commands =
-    typedCommand !== null ? [typedCommand] : stepStart === null ? recentCommands.slice(-1) : recentCommands
+  const isCustomLesson = stepStart !== null
+  const terminalCommands = isCustomLesson ? recentCommands : recentCommands.slice(-1)
+  const commands = typedCommand === null ? terminalCommands : [typedCommand]
   const view = useActiveView()
   const isOutputExplained = useView(({ lesson }) => {
     // At the lesson summary, the Architecture and Sequence views need the space to show all steps.
     if (view !== 'application' && lesson?.phase === 'end') return false
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.isOffScript
   })
-  const expectsOutput = useView(({ lesson }) => stepStart !== null && lesson?.readsOutput === true)
+  const expectsOutput = useView(({ lesson }) => isCustomLesson && lesson?.readsOutput === true)
   // Render an empty strip so that the diagram doesn't shift when the first command appears.
   if (commands.length === 0)
-    return view !== 'architecture' && !expectsOutput ? null : <div className="last-command" />
+    return view === 'architecture' || expectsOutput ? <div className="last-command" /> : null
   const rows = commands.map((command) => (
     <CommandRow
       key={command.seq}
       command={command}
       isOutputExplained={isOutputExplained}
-      isCustomLesson={stepStart !== null}
+      isCustomLesson={isCustomLesson}
       isOnlyCommand={commands.length === 1}
     />
   ))
@@ -108,6 +109,8 @@ function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand 
   const lines = output === '' ? [] : output.split('\n')
   const isExpanded = isOutputExplained && (lines.length > 1 || output.length > MAX_INLINE_CHARS)
   const isTabular = isTable(output)
+  // A table would be unreadable on one line.
+  const isInline = lines.length > 0 && lines.length <= MAX_INLINE_LINES && !isExpanded && !isTabular
   const limits = {
     lines: isCustomLesson ? MAX_CUSTOM_LESSON_LINES : MAX_LINES,
     columns: isPresenting && !isFullWidth ? MAX_PRESENTATION_COLUMNS : MAX_COLUMNS,
@@ -128,10 +131,7 @@ function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand 
         <code>
           {command.linePrompt} <WholeWords>{getFullCommandLine(command)}</WholeWords>
         </code>
-        {/* A table would be unreadable on one line. */}
-        {lines.length > 0 && lines.length <= MAX_INLINE_LINES && !isExpanded && !isTabular ? (
-          <code className="printed">{lines.join(' · ')}</code>
-        ) : null}
+        {isInline ? <code className="printed">{lines.join(' · ')}</code> : null}
         {isTabular && !isExpanded ? <span className="printed">{texts.rows(lines.length - 1)}</span> : null}
       </Button>
       {isExpanded ? (

@@ -11,7 +11,8 @@ export function Resizer({ panelName }: { readonly panelName: ResizableArea }) {
   const { app } = useTexts()
   const size = useSettings((settings) => settings.sizes[panelName])
   const isUpperEdge = panelName === 'dock' || panelName === 'dockWithTool'
-  const label = isUpperEdge ? app.resizeDock : panelName === 'tool' ? app.resizeTool : app.resizeColumn
+  const leftEdgeLabel = panelName === 'tool' ? app.resizeTool : app.resizeColumn
+  const label = isUpperEdge ? app.resizeDock : leftEdgeLabel
   const [min, max] = sizeLimits[panelName]
   const onPointerDown = (event: PointerEvent<HTMLHRElement>): void => {
     event.preventDefault()
@@ -29,10 +30,10 @@ export function Resizer({ panelName }: { readonly panelName: ResizableArea }) {
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const [growKey, shrinkKey] = isUpperEdge ? ['ArrowUp', 'ArrowDown'] : ['ArrowLeft', 'ArrowRight']
-    const delta =
-      event.key === growKey ? KEYBOARD_STEP_PIXELS : event.key === shrinkKey ? -KEYBOARD_STEP_PIXELS : 0
+    if (event.key !== growKey && event.key !== shrinkKey) return
+    const delta = event.key === growKey ? KEYBOARD_STEP_PIXELS : -KEYBOARD_STEP_PIXELS
     const panel = event.currentTarget.parentElement
-    if (delta === 0 || panel === null) return
+    if (panel === null) return
     event.preventDefault()
     event.stopPropagation()
     // Start from the rendered size, which can be less than the saved size in a small window.

@@ -114,8 +114,9 @@ async function announceRestored(message: string): Promise<void> {
 /** True while the worker runs something other than the learner's session, or while the page is about to reload. */
 function isSuspended(): boolean {
   const { experiment, report, review, draft, dropScreen } = useMode.getState()
-  if (experiment || report || review || draft !== null || dropScreen || getPassedSession() !== undefined)
-    return true
+  const showsOtherContent = experiment || report || review || draft !== null || dropScreen
+  const isAboutToReload = getPassedSession() !== undefined
+  if (showsOtherContent || isAboutToReload) return true
   return isStartPageUrl(parsePageUrl(window.location.search, window.location.hash))
 }
 
@@ -138,15 +139,16 @@ function save(initialRevision: string | undefined): void {
   }
   const previous = lastSavedSnapshot ?? snapshot
   lastSavedSnapshot = snapshot
-  const wasOpened = previous.sessionNumber !== snapshot.sessionNumber
-  const isReplacement = wasOpened && !hasSameCommands(previous.text ?? '', snapshot.text)
-  const hasNewAction = !wasOpened && previous.revision !== snapshot.revision
+  const isNewSession = previous.sessionNumber !== snapshot.sessionNumber
+  const isReplacement = isNewSession && !hasSameCommands(previous.text ?? '', snapshot.text)
+  const hasNewAction = !isNewSession && previous.revision !== snapshot.revision
+  const wasUnchanged = latestSession?.isUnchanged ?? true
   latestSession = {
     text: snapshot.text,
     isPlaying: snapshot.isPlaying && snapshot.kind !== 'lesson',
     initialFragment,
     query: window.location.search,
-    isUnchanged: isReplacement || (!hasNewAction && latestSession?.isUnchanged !== false),
+    isUnchanged: isReplacement || (wasUnchanged && !hasNewAction),
     files: useFiles.getState().userFiles,
     hadSourceFiles: getUserApplication() !== null,
     hasRunCommand: useHasRunCommand.getState(),

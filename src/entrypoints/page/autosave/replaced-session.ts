@@ -14,21 +14,21 @@ let currentWork: SavedSession | null = null
 /** Returns no commands for an exercise, whose text is compressed, and for a damaged text. */
 function listCommands(text: string): readonly unknown[] {
   try {
-    return [...JSON.parse(text.slice(HISTORY_FILE_PREFIX.length, -1)).commands]
+    const sessionJson = text.slice(HISTORY_FILE_PREFIX.length, -'}'.length)
+    return [...JSON.parse(sessionJson).commands]
   } catch {
     return []
   }
 }
 
-/** A replay may reorder the properties of a command. */
-const serializeCommands = (text: string): string =>
-  JSON.stringify(listCommands(text), (_key, value) =>
-    value?.constructor === Object
-      ? Object.keys(value)
-          .sort()
-          .map((key) => [key, value[key]])
-      : value,
-  )
+/** A `JSON.stringify` replacer that turns each plain object into its entries, sorted by key. */
+function toSortedEntries(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || value.constructor !== Object) return value
+  return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
+}
+
+/** Sorts the properties of each command, because a replay may reorder them. */
+const serializeCommands = (text: string): string => JSON.stringify(listCommands(text), toSortedEntries)
 
 const hasActions = (session: SavedSession): boolean =>
   session.hasRunCommand || Object.keys(session.files).length > 0 || listCommands(session.text).length > 0
@@ -63,7 +63,7 @@ export function keepReplacedSession(replaced: SavedSession | null): void {
   })
 }
 
-/** Restoring also replaces a session, so the two change places. */
+/** Restoring also replaces a session, so the open session and the stored one are swapped. */
 function restore(session: SavedSession): void {
   saveReplacedSession(currentWork?.isUnchanged === false ? currentWork : null)
   const url = new URL(window.location.href)

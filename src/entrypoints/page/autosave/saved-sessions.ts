@@ -120,12 +120,16 @@ export function loadSession(): SavedSession | null {
   return parseSession(readJson(currentKey))
 }
 
-export const loadLastLab = (): SavedSession | null => parseSession(readJson(readJson(LAST_LAB_KEY)))
+export function loadLastLab(): SavedSession | null {
+  const sessionKey = readJson(LAST_LAB_KEY)
+  return parseSession(readJson(sessionKey))
+}
 
 /** Reads the newest session whose URL differs from the page's URL in the fragment at most. */
 export function peekSessionIgnoringFragment(): SavedSession | null {
   const [pageUrl] = window.location.href.split('#')
-  return parseSession(readJson(readIndex().find(([url]) => url.split('#')[0] === pageUrl)?.[1]))
+  const sessionKey = readIndex().find(([url]) => url.split('#')[0] === pageUrl)?.[1]
+  return parseSession(readJson(sessionKey))
 }
 
 export const loadReplacedSession = (): SavedSession | null => parseSession(readJson(REPLACED_KEY))

@@ -36,6 +36,7 @@ async function addToCache(cache: Cache, url: string): Promise<void> {
 
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName)
+  // The concurrent loops share one iterator, so each file is downloaded once.
   const queue = BUILD.paths.values()
   const drainQueue = async (): Promise<void> => {
     for (const url of queue) await addToCache(cache, url)
@@ -47,6 +48,7 @@ async function deleteOldCaches(): Promise<void> {
   const oldCacheNames = (await caches.keys()).filter(
     (name) => name.startsWith(CACHE_PREFIX) && name !== cacheName,
   )
+  // Caches are listed in creation order, so the last one is the previous version's, which is kept.
   await Promise.all(oldCacheNames.slice(0, -1).map((name) => caches.delete(name)))
 }
 

@@ -74,8 +74,8 @@ function useResumeMessage(activity: Activity | null): string {
   const progress = useProgress()
   if (activity === null) return texts.whatNow
   const { kind, stop } = activity
-  if (kind === stop.kind && stop.id !== progress.last)
-    return texts.learningGoal(translate(partOf(stop).learningOutcome))
+  const isInProgress = kind !== stop.kind || stop.id === progress.last
+  if (!isInProgress) return texts.learningGoal(translate(partOf(stop).learningOutcome))
   if (kind !== 'lesson') return texts.stoppedAt[kind]
   const { steps = [] } = findLesson(stop.id) ?? {}
   return texts.stoppedAtStep(getResumeStep({ name: stop.id, steps }, progress), steps.length)

@@ -72,6 +72,7 @@ function PartRow({ part, isOpen, onOpen }: PartRowProps) {
   const currentPosition = usePathPosition()
   const isDone = useProgress((progress) => isPartDone(progress, part))
   const descriptionId = useId()
+  const formatGoal = isDone ? texts.achievedGoal : texts.learningGoal
   return (
     <li className="part-row" data-open={isOpen} data-here={part === currentPosition.part} data-done={isDone}>
       <span className="part-number" aria-hidden="true">
@@ -85,9 +86,7 @@ function PartRow({ part, isOpen, onOpen }: PartRowProps) {
           </Button>
         </h3>
         <p id={descriptionId}>
-          <WholeWords>
-            {(isDone ? texts.achievedGoal : texts.learningGoal)(translate(part.learningOutcome))}
-          </WholeWords>
+          <WholeWords>{formatGoal(translate(part.learningOutcome))}</WholeWords>
         </p>
         {isOpen && part.number === 1 ? (
           <small>
