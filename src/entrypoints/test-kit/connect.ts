@@ -34,10 +34,13 @@ export const DEFAULT_WITHIN = '10m'
 const SECOND = 1_000_000
 const UNITS: Readonly<Record<string, number>> = { ms: 1_000, s: SECOND, m: 60 * SECOND, h: 3_600 * SECOND }
 const MAX_TITLE_LENGTH = 100
+/** Commands that wait print repetitive output, so an error message includes only the last lines. */
+const MAX_OUTPUT_LINES = 10
 
 function parseDurationMicros(duration: string): number {
   const parts = [...String(duration).matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)]
-  if (parts.length > 0 && parts.map(([part]) => part).join('') === duration)
+  const isFullyParsed = parts.length > 0 && parts.map(([part]) => part).join('') === duration
+  if (isFullyParsed)
     return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNITS[unit] ?? 0), 0)
   throw new Error(`within: expected a duration such as '40s', but got ${JSON.stringify(duration)}`)
 }
@@ -62,6 +65,7 @@ function createInternals(server: ServerProcess, wrapCall: CallWrapper): ClusterI
   let depth = 0
   const advanceClock = async (micros: number): Promise<number> =>
     (await server.json<{ now: number }>('POST /clock', { advance: `${micros}us` })).now
+  const readClock = (): Promise<number> => advanceClock(0)
   return {
     server,
     async call(title, run) {
@@ -93,15 +97,14 @@ function createInternals(server: ServerProcess, wrapCall: CallWrapper): ClusterI
           throw error
         }
       }
-      const start = await advanceClock(0)
-      for (
-        let now = start;
-        !(await evaluatePredicate());
-        now = await advanceClock(Math.min(SECOND, start + timeout - now))
-      )
+      const start = await readClock()
+      let now = start
+      while (!(await evaluatePredicate())) {
         if (now - start >= timeout) return null
-      // Convert to seconds, rounded to the millisecond.
-      return Math.round(((await advanceClock(0)) - start) / 1_000) / 1_000
+        now = await advanceClock(Math.min(SECOND, start + timeout - now))
+      }
+      const elapsedMillis = Math.round(((await readClock()) - start) / 1_000)
+      return elapsedMillis / 1_000
     },
   }
 }
@@ -114,8 +117,7 @@ async function runLine(server: ServerProcess, line: string, options: KubectlOpti
   if (result.exitCode === 0 || !check) return result
   const outcome =
     interrupted === null ? `exit code ${result.exitCode}` : `interrupted, because ${interrupted}`
-  // Commands that wait print repetitive output, so the last lines are enough.
-  const outputTail = (result.stdout + result.stderr).trimEnd().split('\n').slice(-10).join('\n')
+  const outputTail = (result.stdout + result.stderr).trimEnd().split('\n').slice(-MAX_OUTPUT_LINES).join('\n')
   throw new Error(`${line}: ${outcome}\n${outputTail}\n\n${await buildFailureReport(server)}`)
 }
 
@@ -131,15 +133,14 @@ export function connect(server: ServerProcess, wrapCall: CallWrapper = (_call, r
     stop,
     kubectl: (line, options = {}) =>
       call(`kubectl ${line.trim().replace(/^kubectl\s+/, '')}`, () => runLine(server, line, options)),
-    apply: (source, { namespace } = {}) =>
-      call(
-        `apply ${typeof source === 'string' && !source.includes('\n') ? source : 'manifests'}`,
-        async () => {
-          const { option, files } = resolveManifests(source)
-          const line = `kubectl apply ${option}${namespace === undefined ? '' : ` -n ${namespace}`}`
-          return runLine(server, line, { files })
-        },
-      ),
+    apply: (source, { namespace } = {}) => {
+      const label = typeof source === 'string' && !source.includes('\n') ? source : 'manifests'
+      return call(`apply ${label}`, async () => {
+        const { option, files } = resolveManifests(source)
+        const line = `kubectl apply ${option}${namespace === undefined ? '' : ` -n ${namespace}`}`
+        return runLine(server, line, { files })
+      })
+    },
     get: (name, options = {}) =>
       call(`get ${name}`, async () => json(`GET /objects?${buildObjectQuery(name, options)}`)),
     list: (type, { namespace = 'default', selector } = {}) =>

@@ -7,10 +7,13 @@ import { statPath, UserFiles } from '../user-files/user-files.ts'
 
 type Files = Record<string, string>
 
+/** Captures the path in `-f PATH`, `--filename=PATH`, `--from-file=KEY=PATH` and similar options. */
 const FILE_OPTION =
   /(?:^|\s)(?:-[fk]\s+|--(?:filename|kustomize|from-env-file|patch-file)[=\s]|--from-file[=\s](?:[\w.-]+=)?)([^\s;&|'"]+)/g
 /** Only files with these extensions are read from a folder. */
 const MANIFEST_EXTENSION = /\.(?:ya?ml|json|env|properties|conf|txt)$/
+/** Multiline YAML or a JSON object, as opposed to a path. */
+const INLINE_MANIFEST = /\n|^\s*\{/
 
 /**
  * Reads a file, or all manifests in a folder recursively. Returns no files if the path does not exist.
@@ -55,14 +58,11 @@ const manifestsFromText = (text: string): Manifests => ({
  * sees only the base name, so histories are the same on every computer.
  */
 export function resolveManifests(source: string | URL | object): Manifests {
-  if (typeof source === 'string' && /\n|^\s*\{/.test(source)) return manifestsFromText(source)
-  if (typeof source !== 'string' && !(source instanceof URL))
-    return manifestsFromText(
-      [source]
-        .flat()
-        .map((object) => JSON.stringify(object))
-        .join('\n---\n'),
-    )
+  if (typeof source === 'string' && INLINE_MANIFEST.test(source)) return manifestsFromText(source)
+  if (typeof source !== 'string' && !(source instanceof URL)) {
+    const documents = [source].flat().map((object) => JSON.stringify(object))
+    return manifestsFromText(documents.join('\n---\n'))
+  }
   const path = source instanceof URL ? fileURLToPath(source) : source
   const name = basename(path)
     .replace(/[^\w.-]/g, '_')

@@ -46,6 +46,7 @@ async function pollMatcher(
       async () => (await check.isSatisfied(internals)) !== isNot,
       within,
     )
+    // Under `.not`, the test runner inverts `pass`.
     if (seconds !== null) return { pass: !isNot, message: () => assertion }
     const report = await buildFailureReport(internals.server)
     return {

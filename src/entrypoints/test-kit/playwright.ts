@@ -51,6 +51,8 @@ const STARTUP_TIMEOUT_MILLIS = 180_000
 
 /** The wall-clock time allowed for a single call of the kit. */
 const CALL_TIMEOUT_MILLIS = 600_000
+/** Playwright's value for a test without a time limit. */
+const NO_TIMEOUT = 0
 
 /** For each cluster, a function that seeks its page to the current time. */
 const pageSyncers = new WeakMap<Cluster, () => Promise<void>>()
@@ -65,9 +67,11 @@ const withClockDefaults = ({ speed = 0, ...options }: ClusterOptions): ClusterOp
   ...(speed === 0 ? { startTime: options.startTime ?? FIXED_START } : {}),
 })
 
+/** Captures the path or file URL, the line and the column at the end of a stack frame. */
+const FRAME_LOCATION = /\(?((?:file:\/\/)?(?:[A-Z]:)?[\\/][^()\n]*):(\d+):(\d+)\)?$/m
+
 function parseCallLocation(frames: string) {
-  const [, file, line, column] =
-    /\(?((?:file:\/\/)?(?:[A-Z]:)?[\\/][^()\n]*):(\d+):(\d+)\)?$/m.exec(frames) ?? []
+  const [, file, line, column] = FRAME_LOCATION.exec(frames) ?? []
   if (file === undefined) return {}
   const path = file.startsWith('file:') ? fileURLToPath(file) : file
   return { location: { file: path, line: Number(line), column: Number(column) } }
@@ -78,7 +82,7 @@ function parseCallLocation(frames: string) {
  * are already bounded in simulated time.
  */
 async function excludeFromTimeout<Result>(testInfo: TestInfo, run: () => Promise<Result>): Promise<Result> {
-  if (testInfo.timeout === 0) return run()
+  if (testInfo.timeout === NO_TIMEOUT) return run()
   const startedAt = performance.now()
   testInfo.setTimeout(testInfo.timeout + CALL_TIMEOUT_MILLIS)
   try {

@@ -23,6 +23,8 @@ const MAX_LINES = 10
 const formatClock = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
 
+const formatElapsed = (micros: number): string => formatClock(micros / 1_000_000)
+
 const toPlainText = ({ en }: Problem['text']): string => en.replaceAll(/[`*]/g, '')
 
 /** Formats a problem and, recursively, its causes. `reveal` tells the user how to observe a root cause. */
@@ -44,7 +46,7 @@ const isAction = ({ actor }: LogEntry): boolean => actor === 'you' || actor === 
 
 /** An action's text is a complete sentence, while other entries are prefixed with their actor. */
 const formatEntry = (entry: LogEntry, start: number): string =>
-  `${formatClock((entry.at - start) / 1e6)}  ${isAction(entry) ? '' : `${entry.actor}: `}${toPlainText(entry.text)}`
+  `${formatElapsed(entry.at - start)}  ${isAction(entry) ? '' : `${entry.actor}: `}${toPlainText(entry.text)}`
 
 /** Formats the most recent entries, preceded by the test's last action if that is older. */
 function formatLogTail(entries: readonly LogEntry[], start: number): readonly string[] {
@@ -82,7 +84,7 @@ export async function buildFailureReport(server: ServerProcess): Promise<string>
     ...formatSection('Not finished:', unfinished.slice(0, MAX_LINES)),
     ...formatSection(
       'Failed requests:',
-      losses.slice(0, MAX_LINES).map(({ at, text }) => `${formatClock((at - start) / 1e6)}  ${text}`),
+      losses.slice(0, MAX_LINES).map(({ at, text }) => `${formatElapsed(at - start)}  ${text}`),
     ),
     ...formatSection('Latest log entries:', formatLogTail(entries, start)),
     ...formatSection(

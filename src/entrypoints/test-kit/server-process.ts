@@ -8,6 +8,7 @@ import type { Cluster, ClusterOptions } from './cluster.ts'
 
 /** This relative path is valid both in the source tree and in the package. */
 const CLI_PATH = fileURLToPath(new URL('../../../scripts/run/vitrine.mjs', import.meta.url))
+const MAX_STDERR_CHARACTERS = 10_000
 
 /** Thrown when the control API rejects a call. */
 export class ControlApiError extends Error {
@@ -29,18 +30,18 @@ export interface ServerProcess extends Pick<Cluster, 'server' | 'kubeconfig' | '
   json<Result>(route: string, body?: object): Promise<Result>
 }
 
+const toKebabCase = (name: string): string => name.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)
+
 export async function startServerProcess(options: ClusterOptions): Promise<ServerProcess> {
   const flags = Object.entries(options).flatMap(([name, value]) =>
-    value === undefined
-      ? []
-      : [`--${name.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`, String(value)],
+    value === undefined ? [] : [`--${toKebabCase(name)}`, String(value)],
   )
   const child = spawn(process.execPath, [CLI_PATH, 'serve', ...flags], {
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
   })
   let stderr = ''
   child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-10_000)
+    stderr = (stderr + text).slice(-MAX_STDERR_CHARACTERS)
   })
   const exited = once(child, 'exit')
   // Once it is ready, the server prints its addresses as one line of JSON.
