@@ -25,11 +25,11 @@ const SIMULATION_MODULES = ALL_MODULES.filter(isSimulationModule)
 const MODULES_BY_SCENARIO: ReadonlyMap<unknown, readonly string[]> = new Map(Object.entries(RECORDED_MODULES))
 /**
  * The modules that every exercise needs, because its scripts run kubectl on a kubeadm node. The largest come
- * first, so that they keep the link busy while the small files wait for a connection.
+ * first, so that they keep the network busy while the small files wait for a connection.
  */
 const EXERCISE_MODULES = ['tools', 'exercises', 'kubectl', 'controllers', 'node', 'validation', 'grid']
 
-/** Lists the modules to download together before a call. One that isn't listed only costs a second attempt. */
+/** Lists the modules to download together before a call. An unlisted module only costs a retry. */
 function listModulesToPreload(name: CallName, args: readonly unknown[]): readonly string[] {
   const schemas = isSimpleValidCall(name, args) ? [] : ['schemas']
   if (name === 'openApplication') return [...schemas, ...COMMON_SIMULATION_MODULES]
@@ -39,7 +39,8 @@ function listModulesToPreload(name: CallName, args: readonly unknown[]): readonl
   const { scenario, file, shared, history, exercise }: Partial<OpenOptions> = Object(args[0])
   if (exercise !== undefined && shared === undefined) return [...EXERCISE_MODULES, ...schemas]
   const isBuiltIn = (file ?? shared ?? history) === undefined
-  return [...schemas, ...(isBuiltIn ? (MODULES_BY_SCENARIO.get(scenario) ?? []) : COMMON_SIMULATION_MODULES)]
+  const scenarioModules = isBuiltIn ? (MODULES_BY_SCENARIO.get(scenario) ?? []) : COMMON_SIMULATION_MODULES
+  return [...schemas, ...scenarioModules]
 }
 
 export class OnDemandBackend {

@@ -16,13 +16,13 @@ export class ServedCluster implements RemoteCluster {
   async attach(address: string, onUpdate: (update: HistoryUpdate | null) => void): Promise<OpenOptions> {
     this.address = address
     const lines = readLines(await fetch(`${address}/history`))
-    const { value } = await lines.next()
-    if (value === undefined) throw new CommandError('NotThere', `${address} has no history`)
+    const { value: optionsLine } = await lines.next()
+    if (optionsLine === undefined) throw new CommandError('NotThere', `${address} has no history`)
     // Wait for the first update, so that the first frame includes all commands so far.
     const firstUpdate = await lines.next()
     if (firstUpdate.value !== undefined) onUpdate(JSON.parse(firstUpdate.value) as HistoryUpdate)
     this.streamUpdates(lines, onUpdate)
-    return JSON.parse(value) as OpenOptions
+    return JSON.parse(optionsLine) as OpenOptions
   }
 
   /** Sends a command to the server, which executes it. Throws a `CommandError` if it is rejected. */

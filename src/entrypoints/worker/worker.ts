@@ -111,10 +111,10 @@ const startLookahead = singleFlight(async () => {
 async function tick(now: number, millis: number): Promise<void> {
   if (await host.change((backend) => backend.tick(millis))) isStale = true
   const isBehind = performance.now() - now > TICK_MILLIS
-  const isFrameDue = await host.read(
-    ({ playing, frameMillis, pauseMillis }) =>
-      !playing || now - lastFrameAt >= Math.max(frameMillis, isBehind ? pauseMillis : 0),
-  )
+  const isFrameDue = await host.read(({ playing, frameMillis, pauseMillis }) => {
+    const minIntervalMillis = Math.max(frameMillis, isBehind ? pauseMillis : 0)
+    return !playing || now - lastFrameAt >= minIntervalMillis
+  })
   if (isStale && isFrameDue) await postFrame()
 }
 
@@ -165,13 +165,13 @@ function serveRun(message: RunnerRequest): void {
 const isForRunner = (value: unknown): value is RunnerRequest =>
   ['run', 'cancel-run'].includes(Object(value).type)
 
-function receive(call: unknown): void {
-  if (isForRunner(call)) return serveRun(call)
-  if (Object(call).type === 'retry-download') for (const retry of pendingRetries.splice(0)) retry()
+function receive(message: unknown): void {
+  if (isForRunner(message)) return serveRun(message)
+  if (Object(message).type === 'retry-download') for (const retry of pendingRetries.splice(0)) retry()
   // Ignore malformed messages, because there is no caller to respond to.
-  if (!isCall(call)) return
-  const handled = callQueue.then(() => handleCall(call)).catch((error: unknown) => reportError(error))
-  if (!BACKGROUND_CALLS.includes(call.name)) callQueue = handled
+  if (!isCall(message)) return
+  const handled = callQueue.then(() => handleCall(message)).catch((error: unknown) => reportError(error))
+  if (!BACKGROUND_CALLS.includes(message.name)) callQueue = handled
 }
 
 // The page may have sent its first call as this worker's name: see `page/start-worker.ts`.
