@@ -13,7 +13,6 @@ import type { Practice } from '../../features/practice/model/practice.ts'
 import { withKubectlPrefix } from '../../session/commands/kubectl-prefix.ts'
 import type { Branch } from '../../session/history/branch.ts'
 import { recordingView } from '../../session/history/retained-events.ts'
-import { sharedUntil } from '../../session/history/shared-until.ts'
 import type { Player } from '../../session/playback/player.ts'
 import type { DiagramTables } from '../../session/projections/diagram-tables.ts'
 import { withTable } from '../../session/projections/diagram-tables.ts'
@@ -33,18 +32,10 @@ import type {
   MilestoneReached,
   ScenarioProgress,
   TablePatch,
-  TimelineMarker,
-  TimelineView,
 } from '../../session/protocol/frame.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import type { FleetFocus, LessonView, ViewStates } from '../../session/protocol/views.ts'
 import type { ApplicationReader } from '../../session/readers/application/index.ts'
-import {
-  actionLabel,
-  branchLabel,
-  getFaultTarget,
-  shortLabel,
-} from '../../session/readers/frames/action-labels.ts'
 import type { checksAt as Checks } from '../../session/readers/frames/checks-at.ts'
 import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
@@ -61,9 +52,9 @@ import { MAX_NODE_CARDS } from '../../session/scale.ts'
 import { nextChapter } from '../../session/scenarios/next-chapter.ts'
 import { durationMicros } from '../../session/scenarios/scenario.ts'
 import type { Session } from '../../session/session.ts'
-import type { LocalizedText } from '../../simulator/localized-text.ts'
 import type { Delivery } from '../../simulator/process.ts'
 import { isMessage } from '../../simulator/trace.ts'
+import { buildTimelineView } from './timeline-view.ts'
 
 /** The maximum number of recent event rows in a frame. The events panel starts with these rows. */
 const RECENT_ROWS = 40
@@ -83,8 +74,6 @@ const MAX_SCANNED_EVENTS = 5_000
 
 // cache: the short label of each in-flight message.
 const shortLabelCache = new WeakMap<Delivery, InFlightMessage['shortLabel']>()
-
-const untranslated = (name: string): LocalizedText => ({ en: name, 'zh-CN': name })
 
 export class FrameBuilder {
   private readonly session: Session
@@ -173,7 +162,7 @@ export class FrameBuilder {
       ...(reset ? { scenario: buildScenarioView(session), resourceByKind: mapKindsToResources() } : {}),
       ...this.ifChanged('watchStates', () => watchStates),
       ...this.ifChanged('operators', () => readOperatorStatuses(clients, watchStates, getCustomResources)),
-      ...this.ifChanged('timeline', () => this.buildTimeline()),
+      ...this.ifChanged('timeline', () => buildTimelineView(session, player)),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),
       ...this.lessonIfChanged(),
       ...this.ifChanged('architecture', () => player.follower.view()),
@@ -324,91 +313,6 @@ export class FrameBuilder {
     this.reachedMilestones = reached
     this.branch = branch
     this.milestones = milestonesBySeq(branch)
-  }
-
-  private buildTimeline(): TimelineView {
-    const { session } = this
-    const { branch, start } = session
-    branch.updateTeachingTime()
-    const head = Math.max(branch.viewedUntil, session.cursor)
-    // Distances on the axis are proportional to playback time.
-    const isLinear = this.player.chosenMode === 'real'
-    const millisAt = ({ teachingTime }: Branch, at: number): number =>
-      isLinear ? at / 1_000 : teachingTime.screenAt(at)
-    return {
-      start,
-      head,
-      markers: this.buildTimelineMarkers(head),
-      branches: [...session.branches.values()].map((listedBranch) => {
-        const divergedAt = Math.min(
-          sharedUntil(listedBranch, branch, session.branches),
-          listedBranch.viewedUntil,
-        )
-        return {
-          id: listedBranch.id,
-          parent: listedBranch.parent,
-          forkedAt: listedBranch.forkedAt,
-          label:
-            listedBranch.parent === null ? untranslated('') : branchLabel(listedBranch, session.scenario),
-          head: listedBranch.viewedUntil,
-          current: listedBranch === branch,
-          sharedUntil: divergedAt,
-          divergedMillis:
-            millisAt(listedBranch, listedBranch.viewedUntil) - millisAt(listedBranch, divergedAt),
-        }
-      }),
-      axis: isLinear
-        ? [
-            [start, 0],
-            [head, (head - start) / 1_000],
-          ]
-        : branch.teachingTime.axis(start, head),
-    }
-  }
-
-  private buildTimelineMarkers(head: number): TimelineMarker[] {
-    const { branch, scenario } = this.session
-    const reached = branch.milestones.at(branch.lengthAt(head)).reached
-    const markers: TimelineMarker[] = reached.map(({ id, at, seq }) => ({
-      at,
-      kind: 'milestone',
-      id,
-      seq,
-      label: untranslated(id),
-    }))
-    for (const chapter of scenario.chapters) {
-      const firstMilestone = reached.find(({ id }) => id === chapter.milestones[0]?.id)
-      const chapterCommand = branch.commands.find(
-        ({ command }) => command.do === 'chapter' && command.chapter === chapter.id,
-      )
-      const at = chapterCommand?.at ?? firstMilestone?.at
-      if (at !== undefined && at <= head)
-        markers.push({
-          at,
-          kind: 'chapter',
-          id: chapter.id,
-          seq: firstMilestone?.seq ?? 0,
-          label: untranslated(chapter.id),
-        })
-    }
-    for (const { at, command } of this.session.actions) {
-      const label = command.do === 'chapter' ? null : actionLabel(command, branch)
-      if (label === null || at > head) continue
-      const kind = command.do === 'fault' || command.do === 'heal' ? command.do : 'command'
-      const target = getFaultTarget(command, branch)
-      const short = shortLabel(command, branch)
-      markers.push({
-        at,
-        kind,
-        id: `${kind} ${markers.length}`,
-        seq: 0,
-        label,
-        ...(short === undefined ? {} : { short }),
-        ...(target === undefined ? {} : { target }),
-        ...(command.do === 'request' ? { isExternal: true } : {}),
-      })
-    }
-    return markers.sort((a, b) => a.at - b.at)
   }
 
   /** Describes the progress through the scenario's chapters and milestones at the cursor. */

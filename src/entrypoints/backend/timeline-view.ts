@@ -1,0 +1,97 @@
+// Builds the timeline of a frame: its axis, markers and branches.
+
+import type { Branch } from '../../session/history/branch.ts'
+import { sharedUntil } from '../../session/history/shared-until.ts'
+import type { Player } from '../../session/playback/player.ts'
+import type { TimelineMarker, TimelineView } from '../../session/protocol/frame.ts'
+import {
+  actionLabel,
+  branchLabel,
+  getFaultTarget,
+  shortLabel,
+} from '../../session/readers/frames/action-labels.ts'
+import type { Session } from '../../session/session.ts'
+import type { LocalizedText } from '../../simulator/localized-text.ts'
+
+const untranslated = (name: string): LocalizedText => ({ en: name, 'zh-CN': name })
+
+export function buildTimelineView(session: Session, player: Player): TimelineView {
+  const { branch, start } = session
+  branch.updateTeachingTime()
+  const head = Math.max(branch.viewedUntil, session.cursor)
+  // Distances on the axis are proportional to playback time.
+  const isLinear = player.chosenMode === 'real'
+  const millisAt = ({ teachingTime }: Branch, at: number): number =>
+    isLinear ? at / 1_000 : teachingTime.screenAt(at)
+  return {
+    start,
+    head,
+    markers: buildMarkers(session, head),
+    branches: [...session.branches.values()].map((listedBranch) => {
+      const divergedAt = Math.min(
+        sharedUntil(listedBranch, branch, session.branches),
+        listedBranch.viewedUntil,
+      )
+      return {
+        id: listedBranch.id,
+        parent: listedBranch.parent,
+        forkedAt: listedBranch.forkedAt,
+        label: listedBranch.parent === null ? untranslated('') : branchLabel(listedBranch, session.scenario),
+        head: listedBranch.viewedUntil,
+        current: listedBranch === branch,
+        sharedUntil: divergedAt,
+        divergedMillis: millisAt(listedBranch, listedBranch.viewedUntil) - millisAt(listedBranch, divergedAt),
+      }
+    }),
+    axis: isLinear
+      ? [
+          [start, 0],
+          [head, (head - start) / 1_000],
+        ]
+      : branch.teachingTime.axis(start, head),
+  }
+}
+
+function buildMarkers({ actions, branch, scenario }: Session, head: number): TimelineMarker[] {
+  const reached = branch.milestones.at(branch.lengthAt(head)).reached
+  const markers: TimelineMarker[] = reached.map(({ id, at, seq }) => ({
+    at,
+    kind: 'milestone',
+    id,
+    seq,
+    label: untranslated(id),
+  }))
+  for (const chapter of scenario.chapters) {
+    const firstMilestone = reached.find(({ id }) => id === chapter.milestones[0]?.id)
+    const chapterCommand = branch.commands.find(
+      ({ command }) => command.do === 'chapter' && command.chapter === chapter.id,
+    )
+    const at = chapterCommand?.at ?? firstMilestone?.at
+    if (at !== undefined && at <= head)
+      markers.push({
+        at,
+        kind: 'chapter',
+        id: chapter.id,
+        seq: firstMilestone?.seq ?? 0,
+        label: untranslated(chapter.id),
+      })
+  }
+  for (const { at, command } of actions) {
+    const label = command.do === 'chapter' ? null : actionLabel(command, branch)
+    if (label === null || at > head) continue
+    const kind = command.do === 'fault' || command.do === 'heal' ? command.do : 'command'
+    const target = getFaultTarget(command, branch)
+    const short = shortLabel(command, branch)
+    markers.push({
+      at,
+      kind,
+      id: `${kind} ${markers.length}`,
+      seq: 0,
+      label,
+      ...(short === undefined ? {} : { short }),
+      ...(target === undefined ? {} : { target }),
+      ...(command.do === 'request' ? { isExternal: true } : {}),
+    })
+  }
+  return markers.sort((a, b) => a.at - b.at)
+}
