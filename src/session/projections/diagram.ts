@@ -260,11 +260,10 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
     case 'output':
       return reduceOutput(diagram, event)
     case 'fault': {
+      const fault = toFaultView(diagram, event)
       const faults =
-        event.step === 'healed'
-          ? diagram.faults.remove(event.id)
-          : diagram.faults.put(event.id, toFaultView(diagram, event))
-      return trackLeaderPartition(withTable(diagram, 'faults', faults), event)
+        event.step === 'healed' ? diagram.faults.remove(event.id) : diagram.faults.put(event.id, fault)
+      return trackLeaderPartition(withTable(diagram, 'faults', faults), fault, event)
     }
     default:
       return diagram
@@ -280,7 +279,8 @@ function toFaultView(
   const view = { id, fault, target, sides, since: at, until, ...(targetHosts.length > 0 && { targetHosts }) }
   if (fault !== 'partition') return view
   // `a~*` means the same as `a`.
-  return { ...view, partitionSides: sides.filter((side) => side.some((name) => name !== '*')) }
+  const partitionSides = sides.filter((side) => side.some((name) => name !== '*'))
+  return { ...view, partitionSides, ...(partitionSides.length === 1 && { isolatedHosts: targetHosts }) }
 }
 
 function addMachine(diagram: DiagramTables, { node, processes }: AddNodeCommand): DiagramTables {

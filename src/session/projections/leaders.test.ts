@@ -4,7 +4,7 @@ import { createEmptyDiagram, reduceDiagram } from './diagram.ts'
 import type { Leader } from './diagram-tables.ts'
 
 const INITIAL_DIAGRAM = createEmptyDiagram({
-  hosts: [],
+  hosts: [{ name: 'master-1', role: 'control-plane' }],
   processes: [
     { id: 'etcd-1', kind: 'etcd', host: 'master-1' },
     { id: 'etcd-2', kind: 'etcd', host: 'master-2' },
@@ -66,6 +66,11 @@ test.each([
     'is unaffected when a standby stops',
     [process('kube-scheduler-2', 'down', 4)],
     { id: 'kube-scheduler-1', lostAt: null },
+  ],
+  [
+    'is lost when its host is cut off from all others',
+    [event('master-1~*', 'fault', { id: 'fault-1', fault: 'partition', at: 4 })],
+    { id: 'kube-scheduler-1', lostAt: 4 },
   ],
   [
     'is replaced',

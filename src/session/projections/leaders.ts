@@ -2,7 +2,7 @@
 // and the other components compete for a Lease. A lost leader stays in the diagram state until its successor
 // takes over.
 import type { RecordedEvent } from '../../simulator/trace.ts'
-import type { MemberView } from './diagram-state.ts'
+import type { FaultView, MemberView } from './diagram-state.ts'
 import type { DiagramTables, Leader } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
 
@@ -68,12 +68,14 @@ export function trackLeaderProcess(
  */
 export function trackLeaderPartition(
   diagram: DiagramTables,
-  { fault, target, step, at }: RecordedEventOfType<'fault'>,
+  { isolatedHosts }: FaultView,
+  { step, at }: RecordedEventOfType<'fault'>,
 ): DiagramTables {
-  if (fault !== 'partition') return diagram
+  // A group of hosts may include an etcd quorum, in which case the holder can still renew its Lease.
+  if (isolatedHosts?.length !== 1) return diagram
   return diagram.leaders.entries().reduce((next, [kind, leader]) => {
     const process = diagram.processes.get(leader.id)
-    if (kind === 'etcd' || process?.host !== target || process.leader !== true) return next
+    if (kind === 'etcd' || process?.leader !== true || process.host !== isolatedHosts[0]) return next
     return setLeader(next, kind, { ...leader, lostAt: step === 'healed' ? null : (leader.lostAt ?? at) })
   }, diagram)
 }

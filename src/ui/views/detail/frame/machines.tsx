@@ -53,7 +53,7 @@ export function Machine({
   const hasSwitch = useHasSwitches()
   const visibleProcesses = useVisibleProcesses()
   const isPartitioned = useView(({ diagram }) =>
-    Object.values(diagram.faults).some(({ fault, target }) => fault === 'partition' && target === host),
+    Object.values(diagram.faults).some(({ isolatedHosts }) => isolatedHosts?.includes(host)),
   )
   if (description === null) return null
   const isUp = description.host.up
