@@ -20,3 +20,10 @@ test.each([
   const fault = event({ type: 'fault', id: 'fault-1', fault: 'x', target, at: 0, until: null })
   expect(reduceDiagram(diagram, fault).faults.get('fault-1')?.targetHosts).toEqual(hosts)
 })
+
+test('a power failure stops a node, but stopping flanneld does not', () => {
+  const project = (fault: string) =>
+    reduceDiagram(diagram, event({ type: 'fault', id: 'f', fault, target: 'node-1' })).faults.get('f')
+  expect(project('host-down')).toHaveProperty('stopsTarget', true)
+  expect(project('flanneld-down')).not.toHaveProperty('stopsTarget')
+})

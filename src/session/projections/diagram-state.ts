@@ -334,6 +334,8 @@ export interface FaultView {
   readonly target: string
   /** The hosts that the target names, directly or through a process. Omitted if there are none. */
   readonly targetHosts?: readonly string[]
+  /** Set if the fault stops its target. Other faults only make it slow or unreliable. */
+  readonly stopsTarget?: true
   readonly since: number
   /** The time at which the fault ends, or null if it lasts until the user heals it. */
   readonly until: number | null

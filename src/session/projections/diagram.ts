@@ -270,6 +270,15 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
   }
 }
 
+const STOPPING_FAULTS: ReadonlySet<string> = new Set([
+  'container-crash',
+  'disk-lost',
+  'host-down',
+  'process-crash',
+  'process-down',
+  'process-frozen',
+])
+
 function toFaultView(
   { hosts, processes }: DiagramTables,
   { id, fault, target, at, until }: RecordedEvent & { readonly type: 'fault' },
@@ -277,6 +286,7 @@ function toFaultView(
   const sides = target.split('~').map((side) => side.split(','))
   const targetHosts = sides.flat().flatMap((name) => hosts.get(name)?.name ?? processes.get(name)?.host ?? [])
   const view = { id, fault, target, sides, since: at, until, ...(targetHosts.length > 0 && { targetHosts }) }
+  if (STOPPING_FAULTS.has(fault)) return { ...view, stopsTarget: true }
   if (fault !== 'partition') return view
   // `a~*` means the same as `a`.
   const partitionSides = sides.filter((side) => side.some((name) => name !== '*'))

@@ -63,7 +63,7 @@ export function useFaultNames(subject: Subject): {
     isEmpty(diagram.faults)
       ? ''
       : findDirectFaults(subject, diagram)
-          .map(({ fault, until }) => `${fault}@${until ?? ''}`)
+          .map(({ fault, until, stopsTarget }) => `${fault}@${until ?? ''}@${stopsTarget === true}`)
           .join(' '),
   )
   if (encodedFaults === '') return NO_FAULTS
@@ -76,15 +76,12 @@ export function useFaultNames(subject: Subject): {
     until === '' ? getFaultTitle(fault) : texts.faultUntil(getFaultTitle(fault), formatTime(Number(until)))
   return {
     names: faults.map(([fault = '']) => getFaultTitle(fault)).join(', '),
-    isStopped: faults.some(([fault = '']) => STOPPING_FAULT_PATTERN.test(fault)),
+    isStopped: faults.some(([, , stopsTarget]) => stopsTarget === 'true'),
     title: faults.map(formatWithEndTime).join(', '),
   }
 }
 
 const NO_FAULTS = { names: '', title: '', isStopped: false }
-
-/** Matches faults that stop their target. Other faults only make it slow or unreliable. */
-const STOPPING_FAULT_PATTERN = /-(?:down|crash|frozen|lost)$/
 
 function isEmpty(table: object): boolean {
   for (const _ in table) return false
