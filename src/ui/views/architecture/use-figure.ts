@@ -92,7 +92,7 @@ function listInvolvedNodes(view: View): readonly string[] {
     walkthrough?.host ?? '',
     walkthrough?.createdPod?.node ?? '',
     ...(getActiveLesson(view)?.focusTargets ?? []).map(hostOf),
-    ...Object.values(view.diagram.faults).map(({ target }) => hostOf(target)),
+    ...Object.values(view.diagram.faults).flatMap(({ targetHosts }) => targetHosts ?? []),
   ]
 }
 
