@@ -40,9 +40,10 @@ import type { checksAt as Checks } from '../../session/readers/frames/checks-at.
 import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
+import { readOperatorStatuses } from '../../session/readers/frames/operator-statuses.ts'
+import { createPartitionCheck } from '../../session/readers/frames/partitions.ts'
 import { mapKindsToResources } from '../../session/readers/frames/resource-names.ts'
 import { detectTransition } from '../../session/readers/frames/transition.ts'
-import { readOperatorStatuses } from '../../session/readers/frames/operator-statuses.ts'
 import { listAllClients, readWatchStates } from '../../session/readers/frames/watch-states.ts'
 import { milestonesBySeq } from '../../session/readers/inspector/milestone-names.ts'
 import { rowAt } from '../../session/readers/inspector/row-at.ts'
@@ -145,7 +146,9 @@ export class FrameBuilder {
     const inFlightMessages = this.buildInFlightMessages(clock.now, clock.until)
     const traffic = session.branch.projections.serviceRequests.at(length)
     const isFrozen = (id: string): boolean => diagram.processes.get(id)?.frozen === true
-    const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now, isFrozen)
+    const isPartitioned = createPartitionCheck(diagram)
+    const members = diagram.members.values()
+    const etcd = readEtcdStatus(members, inFlightMessages, clock.now, isFrozen, isPartitioned)
     const clients = this.fleet?.listSentClients() ?? listAllClients(diagram)
     const watchStates = readWatchStates(diagram, etcd, clients)
     const getCustomResources = () => session.branch.projections.customResources.at(length)

@@ -1,12 +1,14 @@
 // The status of the cluster, etcd and each client's watches, which the backend derives for each frame.
 
-/** Based on which members are up and not frozen. Unlike `EtcdLogView`, it counts partitioned members. */
 export interface EtcdStatus {
+  /** The number of members that are up and not frozen. */
   readonly upCount: number
+  /** The largest number of those members that one of them can reach, including itself. */
+  readonly connectedCount: number
   readonly quorum: number
   readonly lacksQuorum: boolean
   readonly leader: string | null
-  /** True if a quorum of members is up but no leader has been elected yet. */
+  /** True if a quorum of members is connected but no leader has been elected yet. */
   readonly isElecting: boolean
   /** The highest term of any candidate, or null if there is no candidate. */
   readonly electionTerm: number | null

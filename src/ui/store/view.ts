@@ -128,6 +128,7 @@ const emptyView: View = {
   diagram: emptyDiagram,
   etcd: {
     upCount: 0,
+    connectedCount: 0,
     quorum: 1,
     lacksQuorum: true,
     leader: null,

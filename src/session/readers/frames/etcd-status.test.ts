@@ -33,3 +33,9 @@ test('a frozen member neither leads nor counts toward the quorum', () => {
   const status = readEtcdStatus(members, [], 0, (id) => id !== voter.id)
   expect(status).toMatchObject({ upCount: 1, lacksQuorum: true, leader: null, electionTerm: null })
 })
+
+test('members that cannot reach each other have no quorum', () => {
+  const isFrozen = () => false
+  const status = readEtcdStatus([candidate, voter, oldLeader], [], 0, isFrozen, () => true)
+  expect(status).toMatchObject({ upCount: 2, connectedCount: 1, lacksQuorum: true, isElecting: false })
+})

@@ -4,6 +4,7 @@ import { quorumSize } from '../../../cluster/etcd/raft/raft-state.ts'
 import type { MemberView } from '../../projections/diagram-state.ts'
 import type { InFlightMessage } from '../../protocol/frame.ts'
 import type { EtcdStatus } from '../../protocol/status-view.ts'
+import type { PartitionCheck } from './partitions.ts'
 
 type Member = Pick<MemberView, 'id' | 'up' | 'role' | 'term' | 'vote'>
 type Message = Pick<InFlightMessage, 'from' | 'to' | 'deliveredAt'>
@@ -13,14 +14,19 @@ export function readEtcdStatus(
   messages: readonly Message[],
   now: number,
   isFrozen: (id: string) => boolean = () => false,
+  isPartitioned: PartitionCheck = () => false,
 ): EtcdStatus {
   const upMembers = members.filter(({ id, up }) => up && !isFrozen(id))
   const quorum = quorumSize(members.length)
-  const lacksQuorum = upMembers.length < quorum
+  const countReachable = ({ id }: Member): number =>
+    upMembers.filter((peer) => peer.id === id || !isPartitioned(id, peer.id)).length
+  const connectedCount = Math.max(0, ...upMembers.map(countReachable))
+  const lacksQuorum = connectedCount < quorum
   const leader = findLatest(upMembers, 'leader')?.id ?? null
   const candidate = findLatest(upMembers, 'candidate')
   return {
     upCount: upMembers.length,
+    connectedCount,
     quorum,
     lacksQuorum,
     leader,

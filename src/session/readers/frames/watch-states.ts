@@ -3,7 +3,7 @@
 import type { OpenRequestView, ProcessView, WatchView } from '../../projections/diagram-state.ts'
 import type { DiagramTables } from '../../projections/diagram-tables.ts'
 import type { EtcdStatus, WatchState, WatchStates } from '../../protocol/status-view.ts'
-import { affectsLink } from '../../shared/link-faults.ts'
+import { createPartitionCheck } from './partitions.ts'
 
 /** The processes to describe, with their watches and open requests. */
 export interface Clients {
@@ -24,13 +24,11 @@ export function readWatchStates(
   etcd: EtcdStatus,
   { processes, watches, requests }: Clients,
 ): WatchStates {
-  const partitions = diagram.faults.values().filter(({ fault }) => fault === 'partition')
-  const findHost = (id: string) => diagram.processes.get(id)?.host
+  const isPartitioned = createPartitionCheck(diagram)
   // Events stop as soon as the server goes down or is partitioned, although the client detects this only
   // later.
   const isConnected = ({ client, server }: WatchView | OpenRequestView): boolean =>
-    diagram.processes.get(server)?.up === true &&
-    !partitions.some((partition) => affectsLink(partition, client, server, findHost))
+    diagram.processes.get(server)?.up === true && !isPartitioned(client, server)
   const watching = collectClients(watches)
   const receiving = collectClients(watches.filter(isConnected))
   const listing = collectClients(

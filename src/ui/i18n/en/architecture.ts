@@ -60,6 +60,7 @@ export const architecture = {
   noLeader: 'No leader',
   election: (term: number) => `Election for term ${term}`,
   membersUp: (running: number, total: number) => `${running}/${total} up, `,
+  membersConnected: (connected: number, total: number) => `${connected}/${total} connected, `,
   votes: (votes: number) => `${votes} ${votes === 1 ? 'vote' : 'votes'}, `,
   voteMessages: { MsgVote: 'request vote', MsgVoteResp: 'vote' },
   cannotReplace: 'can’t replace Pods',

@@ -62,6 +62,7 @@ export const architecture: Texts<typeof english> = {
   noLeader: '没有 Leader',
   election: (term: number) => `任期 ${term} 的选举`,
   membersUp: (running: number, total: number) => `存活 ${running}/${total}，`,
+  membersConnected: (connected: number, total: number) => `连通 ${connected}/${total}，`,
   votes: (votes: number) => `得票 ${votes}，`,
   voteMessages: { MsgVote: '请求投票', MsgVoteResp: '投票' },
   cannotReplace: '无法补足 Pod',

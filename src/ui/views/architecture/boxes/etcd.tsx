@@ -123,15 +123,17 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
 
 export function Tally({ box: { rect } }: BoxProps) {
   const texts = useTexts().architecture
-  const { ids, isLost, count, quorum, term } = useSelected(({ diagram, etcd }) => ({
+  const { ids, isLost, isPartitioned, count, quorum, term } = useSelected(({ diagram, etcd }) => ({
     ids: Object.keys(diagram.members),
     isLost: etcd.lacksQuorum,
-    count: etcd.lacksQuorum ? etcd.upCount : etcd.voteCount,
+    isPartitioned: etcd.connectedCount < etcd.upCount,
+    count: etcd.lacksQuorum ? etcd.connectedCount : etcd.voteCount,
     quorum: etcd.quorum,
     term: etcd.electionTerm,
   }))
   const electionTitle = term === null ? texts.noLeader : texts.election(term)
-  const countText = isLost ? texts.membersUp(count, ids.length) : texts.votes(count)
+  const formatMembers = isPartitioned ? texts.membersConnected : texts.membersUp
+  const countText = isLost ? formatMembers(count, ids.length) : texts.votes(count)
   return (
     <div className="figure-tally" data-bad={isLost} data-stacked={rect.height > MAX_ONE_LINE_TALLY_HEIGHT}>
       <b>{isLost ? texts.noQuorum : electionTitle}</b>
