@@ -39,6 +39,7 @@ import type { ApplicationReader } from '../../session/readers/application/index.
 import type { checksAt as Checks } from '../../session/readers/frames/checks-at.ts'
 import { listServicesWithoutClients } from '../../session/readers/frames/clients-down.ts'
 import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
+import { listFailingServices } from '../../session/readers/frames/failing-services.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
 import { readOperatorStatuses } from '../../session/readers/frames/operator-statuses.ts'
 import { createPartitionCheck } from '../../session/readers/frames/partitions.ts'
@@ -151,6 +152,7 @@ export class FrameBuilder {
     const etcd = readEtcdStatus(members, inFlightMessages, clock.now, isFrozen, isPartitioned)
     const clients = this.fleet?.listSentClients() ?? listAllClients(diagram)
     const watchStates = readWatchStates(diagram, etcd, clients)
+    const listPods = () => this.fleet?.listSentPods() ?? diagram.pods.values()
     const getCustomResources = () => session.branch.projections.customResources.at(length)
     return {
       reset,
@@ -161,6 +163,7 @@ export class FrameBuilder {
       ...this.ifChanged('servicesWithoutClients', () =>
         listServicesWithoutClients(diagram, traffic.services),
       ),
+      ...this.ifChanged('failingServices', () => listFailingServices(traffic.services, listPods)),
       ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
       ...(reset ? { scenario: buildScenarioView(session), resourceByKind: mapKindsToResources() } : {}),
       ...this.ifChanged('watchStates', () => watchStates),

@@ -195,6 +195,8 @@ export interface Frame {
   readonly watchStates?: WatchStates
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients?: readonly string[]
+  /** The Services (`namespace/name`) whose requests are failing, other than during startup. */
+  readonly failingServices?: readonly string[]
   readonly transition?: Transition | null
   /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
   readonly resourceByKind?: Readonly<Record<string, string>>

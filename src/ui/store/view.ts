@@ -59,6 +59,8 @@ export interface View {
   readonly watchStates: WatchStates
   /** The Services (`namespace/name`) whose request stream has stalled because its clients are down. */
   readonly servicesWithoutClients: readonly string[]
+  /** The Services (`namespace/name`) whose requests are failing, other than during startup. */
+  readonly failingServices: readonly string[]
   readonly transition: Transition | null
   readonly operators: OperatorStatuses
   /** Null if the cluster is small enough to draw each node as a card. */
@@ -138,6 +140,7 @@ const emptyView: View = {
   },
   watchStates: {},
   servicesWithoutClients: [],
+  failingServices: [],
   transition: null,
   operators: {},
   fleet: null,
@@ -195,6 +198,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     etcd: frame.etcd ?? base.etcd,
     watchStates: frame.watchStates ?? base.watchStates,
     servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
+    failingServices: frame.failingServices ?? base.failingServices,
     transition: frame.transition === undefined ? base.transition : frame.transition,
     operators: frame.operators ?? base.operators,
     fleet: patchFleet(base.fleet, frame.fleet),

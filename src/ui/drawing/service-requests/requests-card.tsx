@@ -8,7 +8,6 @@ import { useLazyTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { useChallengeStart } from './challenge-start.ts'
 import { useAreClientsDown } from './clients-down.ts'
-import { isServiceFailing } from './is-failing.ts'
 import { isDockerTarget } from './request-targets.ts'
 import { abbreviatePodName } from './short-names.ts'
 
@@ -38,10 +37,7 @@ export function RequestsCard({ name, isCompared = false }: RequestsCardProps) {
   const title = isCompared ? platform : texts.title(shortName)
   const clientsAreDown = useAreClientsDown(name)
   const successPercent = clientsAreDown ? null : (service?.successRate ?? null)
-  const isFailing = useView(
-    ({ diagram }) =>
-      service !== undefined && isServiceFailing(service, name.slice(0, name.indexOf('/')), diagram.pods),
-  )
+  const isFailing = useView(({ failingServices }) => failingServices.includes(name))
   const chart = service === undefined ? null : <Chart service={service} second={second} />
   return (
     <Card as="section" className="requests-card" aria-label={title}>

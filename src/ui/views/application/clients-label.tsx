@@ -1,7 +1,6 @@
 // The clients icon in the corner of the grid, with a label that shows their success rate when requests fail.
 
 import type { ServiceTraffic } from '../../../session/protocol/views.ts'
-import { isServiceFailing } from '../../drawing/service-requests/is-failing.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
@@ -34,7 +33,7 @@ const selectActiveStreams = (
 function selectSuccessPercent(view: View, includesService: Props['includesService']): number | null {
   const streams = selectActiveStreams(view, includesService)
   const weightedPercents = streams.map(([id, traffic]) => {
-    const isFailing = isServiceFailing(traffic, id.slice(0, id.indexOf('/')), view.diagram.pods)
+    const isFailing = view.failingServices.includes(id)
     return (isFailing ? (traffic.successRate ?? 100) : 100) * traffic.perSecond
   })
   return streams.length === 0

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { podView } from '../../testing/views.ts'
-import { isServiceFailing } from './is-failing.ts'
+import { isServiceFailing } from './failing-services.ts'
 
 const makeBucket = (at: number, ok: number, lost: number) => ({ second: at, ok, lost, pods: {} })
-const running = { web: podView('web') }
-const starting = { web: podView('web', { status: 'ContainerCreating', phase: 'Pending', ready: false }) }
+const pod = { namespace: 'default', existsInApi: true, deleting: false, node: 'node-1' }
+const running = () => [{ ...pod, status: 'Running' }]
+const starting = () => [{ ...pod, status: 'ContainerCreating' }]
 
 test('a Service that serves no requests is failing unless its Pods are still starting', () => {
   const allFailed = { successRate: 0, seconds: [makeBucket(1, 0, 5), makeBucket(2, 0, 5)] }
