@@ -264,6 +264,8 @@ export interface WorkloadView {
   readonly currentReplicas?: number
   /** The message of the latest FailedCreate Event. */
   readonly createError?: string
+  /** For a ReplicaSet with a `createError`, which is never cleared: true while Pods are still missing. */
+  readonly isCreateFailing?: boolean
   /**
    * The first image, without the registry and always with a tag, such as `nginx:1.29`. Null if there is none
    * or it has a digest.

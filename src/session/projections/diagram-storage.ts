@@ -318,7 +318,14 @@ function recordFailedCreate(diagram: DiagramTables, { op, object }: StorageEvent
   const workload = diagram.workloads.get(key)
   return workload === undefined
     ? diagram
-    : withTable(diagram, 'workloads', diagram.workloads.put(key, { ...workload, createError: message }))
+    : withTable(diagram, 'workloads', diagram.workloads.put(key, withCreateError(workload, message)))
+}
+
+function withCreateError(view: WorkloadView, createError: string | undefined): WorkloadView {
+  if (createError === undefined) return view
+  const { currentReplicas, progress } = view
+  if (currentReplicas === undefined || progress === null) return { ...view, createError }
+  return { ...view, createError, isCreateFailing: currentReplicas < progress.desired }
 }
 
 /**
@@ -355,7 +362,6 @@ function reduceWorkload(
     name: workload.metadata.name,
     progress: kind?.progress?.(workload) ?? null,
     ...(note === undefined ? {} : { note }),
-    ...(createError === undefined ? {} : { createError }),
     ...(maxPods === undefined ? {} : { maxPods: unitValue(maxPods) }),
     ...(usedPods !== undefined && { usedPods: unitValue(usedPods) }),
     ...(resource === 'replicasets' && { currentReplicas: workload.status?.replicas ?? 0 }),
@@ -365,5 +371,5 @@ function reduceWorkload(
     createdSeq: previous?.createdSeq ?? event.seq,
     seq: event.seq,
   }
-  return withTable(diagram, 'workloads', diagram.workloads.put(key, view))
+  return withTable(diagram, 'workloads', diagram.workloads.put(key, withCreateError(view, createError)))
 }

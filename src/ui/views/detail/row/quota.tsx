@@ -25,8 +25,7 @@ export function Quota() {
   if (quota?.maxPods === undefined || replicaSet?.progress == null) return null
   const { currentReplicas = 0 } = replicaSet
   const { desired } = replicaSet.progress
-  // `createError` is never cleared, so it applies only while Pods are missing.
-  const rejection = currentReplicas < desired ? replicaSet.createError : undefined
+  const rejection = replicaSet.isCreateFailing ? replicaSet.createError : undefined
   return (
     <ol className="admission">
       <li className="admission-wide">
