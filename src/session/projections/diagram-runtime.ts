@@ -96,11 +96,11 @@ function applyRuntimeEvent(pod: PodView, event: RuntimeEvent): PodView {
     case 'container-created':
       return withContainers(pod, event, { state: 'created', exitCode: null })
     case 'container-started':
-      // A Docker container has no API object, so take its image from the event.
       return withContainers(pod, event, {
         state: 'running',
         exitCode: null,
-        ...(pod.isDocker && { image: event.image ?? '' }),
+        // A Docker container has no API object that would provide these fields.
+        ...(pod.isDocker && { image: event.image ?? '', restarts: countDockerRestarts(pod) }),
       })
     case 'container-exited':
     case 'container-killed':
@@ -114,6 +114,10 @@ function applyRuntimeEvent(pod: PodView, event: RuntimeEvent): PodView {
   }
 }
 
+/** Includes the start in progress. Every start after the first is a restart. */
+const countDockerRestarts = ({ containers: [container] }: PodView): number =>
+  container === undefined || container.runIntervals.length === 0 ? 0 : container.restarts + 1
+
 const clearRuntimeState = (pod: PodView): PodView => ({
   ...pod,
   sandbox: 'absent',
@@ -124,6 +128,7 @@ const clearRuntimeState = (pod: PodView): PodView => ({
     ...container,
     state: 'absent',
     exitCode: null,
+    restarts: pod.isDocker ? 0 : container.restarts,
     runIntervals: NO_RUN_INTERVALS,
   })),
 })
