@@ -345,7 +345,7 @@ export interface FaultView {
   readonly sides: readonly (readonly string[])[]
   /** For a partition, the names on each side. A single side is cut off from all other hosts. */
   readonly partitionSides?: readonly (readonly string[])[]
-  /** For a partition with a single side, the hosts on that side. */
+  /** For a partition with a single side, the hosts on that side. They can't reach each other either. */
   readonly isolatedHosts?: readonly string[]
 }
 

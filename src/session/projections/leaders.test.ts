@@ -4,7 +4,7 @@ import { createEmptyDiagram, reduceDiagram } from './diagram.ts'
 import type { Leader } from './diagram-tables.ts'
 
 const INITIAL_DIAGRAM = createEmptyDiagram({
-  hosts: [{ name: 'master-1', role: 'control-plane' }],
+  hosts: ['master-1', 'master-2'].map((name) => ({ name, role: 'control-plane' })),
   processes: [
     { id: 'etcd-1', kind: 'etcd', host: 'master-1' },
     { id: 'etcd-2', kind: 'etcd', host: 'master-2' },
@@ -69,7 +69,7 @@ test.each([
   ],
   [
     'is lost when its host is cut off from all others',
-    [event('master-1~*', 'fault', { id: 'fault-1', fault: 'partition', at: 4 })],
+    [event('master-1,master-2~*', 'fault', { id: 'fault-1', fault: 'partition', at: 4 })],
     { id: 'kube-scheduler-1', lostAt: 4 },
   ],
   [

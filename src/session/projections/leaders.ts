@@ -71,11 +71,10 @@ export function trackLeaderPartition(
   { isolatedHosts }: FaultView,
   { step, at }: RecordedEventOfType<'fault'>,
 ): DiagramTables {
-  // A group of hosts may include an etcd quorum, in which case the holder can still renew its Lease.
-  if (isolatedHosts?.length !== 1) return diagram
+  if (isolatedHosts === undefined) return diagram
   return diagram.leaders.entries().reduce((next, [kind, leader]) => {
     const process = diagram.processes.get(leader.id)
-    if (kind === 'etcd' || process?.leader !== true || process.host !== isolatedHosts[0]) return next
+    if (kind === 'etcd' || process?.leader !== true || !isolatedHosts.includes(process.host)) return next
     return setLeader(next, kind, { ...leader, lostAt: step === 'healed' ? null : (leader.lostAt ?? at) })
   }, diagram)
 }

@@ -14,7 +14,7 @@ export function affectsLink(
   const [left = [], right = []] = sides
   const isOnSide = (side: readonly string[], id: string): boolean =>
     side.includes('*') || side.includes(id) || side.includes(findHost(id) ?? id)
-  // A partition with only one side isolates that side from everything else.
-  if (fault === 'partition' && right.length === 0) return isOnSide(left, from) !== isOnSide(left, to)
+  // A partition with only one side isolates each of its hosts, even from the others on that side.
+  if (fault === 'partition' && right.length === 0) return isOnSide(left, from) || isOnSide(left, to)
   return (isOnSide(left, from) && isOnSide(right, to)) || (isOnSide(left, to) && isOnSide(right, from))
 }
