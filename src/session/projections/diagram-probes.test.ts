@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
+import { getProbeState } from './diagram-probes.ts'
 
 const probe = (path: string, failureThreshold: number) => ({
   httpGet: { path, port: 80 },
@@ -36,20 +37,21 @@ test('a startup probe counts failures and blocks the other probes until it succe
     {
       kind: 'startup',
       step: 'failed',
+      state: 'failing',
       question: 'GET /',
       answer: 'refused',
       threshold: 20,
       result: 'unknown',
     },
-    { kind: 'liveness', step: 'held', failures: 0 },
+    { kind: 'liveness', step: 'held', state: 'held', failures: 0 },
   ])
   const before = probes()![0]!.failures
   page.wait(10)
   expect(probes()![0]!.failures).toBe(before + 2)
   page.wait(40)
   expect(probes()).toMatchObject([
-    { kind: 'startup', result: 'success', failures: 0 },
-    { kind: 'liveness', step: 'passed' },
+    { kind: 'startup', state: 'done', result: 'success', failures: 0 },
+    { kind: 'liveness', step: 'passed', state: 'passing' },
   ])
 })
 
@@ -69,8 +71,12 @@ test('probing a proxy returns the result of its upstream server', async () => {
   expect(getShopPod()?.ready).toBe(true)
   page.type('kubectl scale deployment db --replicas=0')
   page.wait(30)
-  expect(probes()).toMatchObject([{ step: 'failed', answer: '502', result: 'failure' }])
+  expect(probes()).toMatchObject([{ step: 'failed', answer: '502', state: 'failed', result: 'failure' }])
   expect(getShopPod()).toMatchObject({ ready: false, containers: [{ restarts: 0 }] })
   // Probes don't count as client requests.
   expect(page.session.branch.projections.serviceRequests.at(page.session.length).latest).toEqual([])
+})
+
+test('a probe stays failed until it reaches its success threshold', () => {
+  expect(getProbeState({ probe: 'readiness', step: 'passed', result: 'failure' })).toBe('failed')
 })

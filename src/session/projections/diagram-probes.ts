@@ -2,7 +2,7 @@
 // `answer` is the response. A probe is `held` until the startup probe succeeds, and then `planned` until it
 // runs.
 import type { RecordedEvent } from '../../simulator/trace.ts'
-import type { ProbeView } from './diagram-state.ts'
+import type { ProbeState, ProbeView } from './diagram-state.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import { updateContainerView } from './diagram-usage.ts'
 
@@ -14,10 +14,13 @@ export function reduceProbe(
   event: RecordedEvent & { readonly type: 'probe' },
 ): DiagramTables {
   const { probe: kind, step, question, answer, failures, threshold, result, seq } = event
-  const latestProbe: ProbeView = { kind, step, question, answer, failures, threshold, result, seq }
+  const state = getProbeState(event)
+  const latestProbe: ProbeView = { kind, state, step, question, answer, failures, threshold, result, seq }
   const hasStarted = kind === 'startup' && result === 'success'
   const unblockAfterStartup = (probe: ProbeView): ProbeView =>
-    hasStarted && probe.step === 'held' ? { ...probe, step: 'planned' } : probe
+    hasStarted && probe.step === 'held'
+      ? { ...probe, step: 'planned', state: probe.state === 'held' ? 'idle' : probe.state }
+      : probe
   return updateContainerView(diagram, event, ({ probes = [] }) => ({
     probes: PROBE_KINDS.flatMap((probeKind) =>
       probeKind === kind
@@ -25,4 +28,15 @@ export function reduceProbe(
         : probes.filter((probe) => probe.kind === probeKind).map(unblockAfterStartup),
     ),
   }))
+}
+
+type ProbeOutcome = Pick<ProbeView, 'step' | 'result'> & { readonly probe: ProbeView['kind'] }
+
+export function getProbeState({ probe, step, result }: ProbeOutcome): ProbeState {
+  // Check the result first, because a readiness probe may need several successes to recover.
+  if (result === 'failure') return 'failed'
+  if (step === 'planned') return 'idle'
+  if (step === 'held') return 'held'
+  if (step === 'failed') return 'failing'
+  return probe === 'startup' ? 'done' : 'passing'
 }

@@ -127,8 +127,15 @@ export interface UsageSample {
   readonly throttled: boolean
 }
 
+/**
+ * `held` means that the probe is waiting for the startup probe. `failing` means that the probe has failed but
+ * hasn't reached its failure threshold. `done` means that a startup probe has succeeded and won't run again.
+ */
+export type ProbeState = 'idle' | 'held' | 'passing' | 'done' | 'failing' | 'failed'
+
 export interface ProbeView extends ProbeAttempt {
   readonly kind: 'startup' | 'readiness' | 'liveness'
+  readonly state: ProbeState
   /** The `seq` of the latest probe event. */
   readonly seq: number
 }

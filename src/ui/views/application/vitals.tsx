@@ -8,7 +8,6 @@ import { buildContainerGauges } from '../../drawing/cluster-state/gauges.ts'
 import { useLazyTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { VITALS } from './layout/pod-shapes.ts'
-import { getProbeState } from './probe-state.ts'
 
 /** More boxes than this would be too small to distinguish. */
 const MAX_BOXES = 12
@@ -51,10 +50,12 @@ function Probe({
   showsStatus,
 }: LineProps & { readonly probe: ProbeView; readonly isRunning: boolean }) {
   const texts = useLazyTexts().vitals
-  const { kind, question, answer, threshold } = probe
-  const { state, failures } = getProbeState(probe, isRunning)
+  const { kind, question, answer, failures, threshold } = probe
+  // After the container exits, keep showing only a failed probe, which may explain the exit.
+  const state = isRunning || probe.state === 'failed' ? probe.state : 'idle'
   const boxCount = Math.min(threshold, MAX_BOXES)
-  const filledCount = Math.floor((failures * boxCount) / threshold)
+  const failingCount = state === 'failing' ? Math.floor((failures * boxCount) / threshold) : 0
+  const filledCount = state === 'failed' ? boxCount : failingCount
   let statusText: string
   if (state === 'failed') statusText = texts.consequences[kind]
   else if (state === 'failing') statusText = `✕ ${failures} / ${threshold}`
