@@ -43,6 +43,7 @@ import { listFailingServices } from '../../session/readers/frames/failing-servic
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
 import { readOperatorStatuses } from '../../session/readers/frames/operator-statuses.ts'
 import { createPartitionCheck } from '../../session/readers/frames/partitions.ts'
+import { readReplicationStates } from '../../session/readers/frames/replication-states.ts'
 import { mapKindsToResources } from '../../session/readers/frames/resource-names.ts'
 import { detectTransition } from '../../session/readers/frames/transition.ts'
 import { listAllClients, readWatchStates } from '../../session/readers/frames/watch-states.ts'
@@ -150,6 +151,7 @@ export class FrameBuilder {
     const isPartitioned = createPartitionCheck(diagram)
     const members = diagram.members.values()
     const etcd = readEtcdStatus(members, inFlightMessages, clock.now, isFrozen, isPartitioned)
+    const replicationStates = readReplicationStates(members, diagram.proposals.values())
     const clients = this.fleet?.listSentClients() ?? listAllClients(diagram)
     const watchStates = readWatchStates(diagram, etcd, clients)
     const listPods = () => this.fleet?.listSentPods() ?? diagram.pods.values()
@@ -160,6 +162,7 @@ export class FrameBuilder {
       inFlightMessages,
       ...patch,
       ...this.ifChanged('etcd', () => etcd),
+      ...this.ifChanged('replicationStates', () => replicationStates),
       ...this.ifChanged('servicesWithoutClients', () =>
         listServicesWithoutClients(diagram, traffic.services),
       ),

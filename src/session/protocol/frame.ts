@@ -10,7 +10,13 @@ import type { ApplicationView } from './application-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
-import type { EtcdStatus, OperatorStatuses, Transition, WatchStates } from './status-view.ts'
+import type {
+  EtcdStatus,
+  OperatorStatuses,
+  ReplicationStates,
+  Transition,
+  WatchStates,
+} from './status-view.ts'
 import type { ArchitectureView, MessageLabel } from './walkthrough-view.ts'
 
 /**
@@ -197,6 +203,8 @@ export interface Frame {
   readonly servicesWithoutClients?: readonly string[]
   /** The Services (`namespace/name`) whose requests are failing, other than during startup. */
   readonly failingServices?: readonly string[]
+  /** How far each etcd member has replicated the latest write. */
+  readonly replicationStates?: ReplicationStates
   readonly transition?: Transition | null
   /** The resource name of each built-in kind, such as `ingresses` for `Ingress`. */
   readonly resourceByKind?: Readonly<Record<string, string>>

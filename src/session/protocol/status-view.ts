@@ -17,6 +17,21 @@ export interface EtcdStatus {
 }
 
 /**
+ * `waiting` means queued behind an earlier disk write. The last three states all mean that the entry is on
+ * this member's disk: before the commit, in time for it, or only after it.
+ */
+export type ReplicationState =
+  | 'absent'
+  | 'waiting'
+  | 'writing'
+  | 'uncommitted'
+  | 'persisted'
+  | 'persistedLater'
+
+/** Keyed by member ID. Empty before the first write. */
+export type ReplicationStates = Readonly<Record<string, ReplicationState>>
+
+/**
  * - `none`: the client is down, or is on standby and has no watches.
  * - `broken`: the client is running but receives no events.
  * - `listing`: the client has sent a list request and will watch afterward.

@@ -24,6 +24,7 @@ import type {
   LessonView,
   OperatorStatuses,
   PracticeView,
+  ReplicationStates,
   Row,
   Transition,
   ViewStates,
@@ -61,6 +62,8 @@ export interface View {
   readonly servicesWithoutClients: readonly string[]
   /** The Services (`namespace/name`) whose requests are failing, other than during startup. */
   readonly failingServices: readonly string[]
+  /** How far each etcd member has replicated the latest write. */
+  readonly replicationStates: ReplicationStates
   readonly transition: Transition | null
   readonly operators: OperatorStatuses
   /** Null if the cluster is small enough to draw each node as a card. */
@@ -140,6 +143,7 @@ const emptyView: View = {
   },
   watchStates: {},
   servicesWithoutClients: [],
+  replicationStates: {},
   failingServices: [],
   transition: null,
   operators: {},
@@ -198,6 +202,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     etcd: frame.etcd ?? base.etcd,
     watchStates: frame.watchStates ?? base.watchStates,
     servicesWithoutClients: frame.servicesWithoutClients ?? base.servicesWithoutClients,
+    replicationStates: frame.replicationStates ?? base.replicationStates,
     failingServices: frame.failingServices ?? base.failingServices,
     transition: frame.transition === undefined ? base.transition : frame.transition,
     operators: frame.operators ?? base.operators,

@@ -18,7 +18,7 @@ import { useHosts, usePods } from '../frame/participants.ts'
 import { PodChips } from '../frame/pods.tsx'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { detailViewTexts } from '../texts.ts'
-import { getDiskLatency, getReplicationState, isSlow, useNewestWrite } from './newest-write.ts'
+import { getDiskLatency, isSlow, useNewestWrite } from './newest-write.ts'
 import { WritesChart } from './writes-chart.tsx'
 
 /** Shorter durations would be displayed as zero. */
@@ -77,7 +77,7 @@ function Disk({ member, write }: { readonly member: MemberView; readonly write: 
   const now = useView(({ clock }) => clock.now)
   const subjectClass = useSubjectClass()
   const latency = getDiskLatency(proposals, member, now)
-  const replicationState = write === undefined ? 'absent' : getReplicationState(write, member, proposals)
+  const replicationState = useView(({ replicationStates }) => replicationStates[member.id] ?? 'absent')
   const state = member.up ? diagram.roles[member.role] : downLabel
   return (
     <DiagramItem

@@ -1,4 +1,4 @@
-// Selects the latest etcd write and its replication state on each member.
+// Selects the latest etcd write and each member's disk latency.
 
 import type { EntryCopyView, MemberView, ProposalView } from '../../../../session/protocol/views.ts'
 import { useView } from '../../../store/view.ts'
@@ -11,35 +11,6 @@ export const useNewestWrite = (): ProposalView | undefined =>
       if (newest === undefined || proposal.index > newest.index) newest = proposal
     return newest
   })
-
-/**
- * `waiting` means queued behind an earlier disk write. The last three states all mean that the entry is on this
- * member's disk: before the commit, in time for it, or only after it.
- */
-export type ReplicationState =
-  | 'absent'
-  | 'waiting'
-  | 'writing'
-  | 'uncommitted'
-  | 'persisted'
-  | 'persistedLater'
-
-export function getReplicationState(
-  write: ProposalView,
-  { id, up }: MemberView,
-  proposals: readonly ProposalView[],
-): ReplicationState {
-  const replica = write.copies[id]
-  if (replica?.persistedAt != null) {
-    if (write.committedAt === null) return 'uncommitted'
-    return replica.persistedAt > write.committedAt ? 'persistedLater' : 'persisted'
-  }
-  if (!up || replica === undefined) return 'absent'
-  const isBusy = proposals.some(
-    ({ index, copies }) => index < write.index && copies[id]?.persistedAt === null,
-  )
-  return isBusy ? 'waiting' : 'writing'
-}
 
 /** The etcd documentation recommends a disk latency below 10 ms. */
 export const isSlow = (micros: number): boolean => micros > 10_000
