@@ -4,6 +4,7 @@ import type { RecordedEvent } from '../../simulator/trace.ts'
 import type { ContainerView, PodView, RunIntervals } from './diagram-state.ts'
 import { assignPodSlot, NO_RUN_INTERVALS, removePodFromDiagram } from './diagram-storage.ts'
 import type { DiagramTables } from './diagram-tables.ts'
+import { recordOomKill } from './diagram-usage.ts'
 import type { PodFields } from './pod-state.ts'
 import { hasOpenInterval, putPod } from './pod-state.ts'
 
@@ -159,11 +160,11 @@ function withContainers(
     ...pod,
     containers: pod.containers.map((container) =>
       isAffected(container)
-        ? {
+        ? recordOomKill({
             ...container,
             ...fields,
             runIntervals: updateRunIntervals(container.runIntervals, fields.state === 'running', event.at),
-          }
+          })
         : container,
     ),
   }

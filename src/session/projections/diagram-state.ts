@@ -87,6 +87,8 @@ export interface ContainerView {
   readonly exitCode: number | null
   /** The last termination reason, such as `OOMKilled`. Empty or omitted if the exit code is sufficient. */
   readonly endReason?: string
+  /** The memory in use at the latest OOM kill. Omitted if there was none, or the container has no limit. */
+  readonly oomKillBytes?: number
   /**
    * The latest metrics, retained after exit. Omitted if the container hasn't run, or has neither requests nor
    * a usage annotation.

@@ -35,7 +35,7 @@ test('reports a container’s usage, request and limit, and its OOM kill', async
   page.wait(35)
   expect(container('leak')?.usage?.memory.used).toBe(100 * Mi)
   page.wait(45)
-  expect(container('leak')).toMatchObject({ restarts: 1, endReason: 'OOMKilled' })
+  expect(container('leak')).toMatchObject({ restarts: 1, endReason: 'OOMKilled', oomKillBytes: 128 * Mi })
   expect(pod('leak')?.restarts).toBe(1)
   expect(container('leak')?.usage?.memory.used).toBe(50 * Mi)
 })

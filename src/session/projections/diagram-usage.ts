@@ -13,9 +13,16 @@ export function updateContainerView(
   const pod = diagram.pods.get(uid)
   if (pod === undefined || pod.namespace.startsWith('kube-')) return diagram
   const containers = pod.containers.map((view) =>
-    view.name === container ? { ...view, ...getUpdate(view) } : view,
+    view.name === container ? recordOomKill({ ...view, ...getUpdate(view) }) : view,
   )
   return withTable(diagram, 'pods', diagram.pods.put(uid, { ...pod, containers }))
+}
+
+/** The kubelet's last sample predates an OOM kill, so the container is assumed to have reached its limit. */
+export function recordOomKill(container: ContainerView): ContainerView {
+  const limit = container.usage?.memory.limit ?? 0
+  const isKilled = container.state === 'exited' && container.endReason === 'OOMKilled'
+  return isKilled && limit > 0 ? { ...container, oomKillBytes: limit } : container
 }
 
 export function reduceUsage(

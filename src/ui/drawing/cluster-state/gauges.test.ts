@@ -65,9 +65,8 @@ test('shows no usage for an exited container, except memory at the limit after a
     'throttled',
     null,
   ])
-  expect(
-    buildContainerGauges(makeContainer(usage, { state: 'exited', endReason: 'OOMKilled' }), NODE_BYTES),
-  ).toMatchObject([
+  const killed = makeContainer(usage, { state: 'exited', endReason: 'OOMKilled', oomKillBytes: 128 * Mi })
+  expect(buildContainerGauges(killed, NODE_BYTES)).toMatchObject([
     { used: null, usedFraction: 0, outcome: null },
     { used: '128Mi', usedFraction: 1, outcome: 'killed' },
   ])

@@ -39,7 +39,7 @@ const UNLIMITED_SCALE_FACTOR = 3
  * @param nodeBytes the node's memory, which is the only bound for a container without requests
  */
 export function buildContainerGauges(
-  { usage, state, endReason }: ContainerView,
+  { usage, state, endReason, oomKillBytes }: ContainerView,
   nodeBytes: number,
 ): readonly Gauge[] {
   if (usage === undefined) return []
@@ -52,8 +52,7 @@ export function buildContainerGauges(
     const { request, limit } = resourceUsage
     const format = (amount: number): string => (resource === 'cpu' ? formatCpu(amount) : formatMemory(amount))
     const currentUsage = state === 'running' ? resourceUsage.used : null
-    // The kubelet's last sample predates the OOM kill, so show the limit instead.
-    const used = outcome === 'killed' && limit > 0 ? limit : currentUsage
+    const used = outcome === 'killed' ? (oomKillBytes ?? null) : currentUsage
     const unlimitedScale = request > 0 ? request * UNLIMITED_SCALE_FACTOR : nodeBytes
     const scaleMax = limit > 0 ? limit : Math.max(used ?? 0, unlimitedScale, 1)
     return {

@@ -20,7 +20,7 @@ export function MemoryChart({ uid, width }: { readonly uid: string; readonly wid
   const container =
     containersWithLimit.find(({ endReason }) => endReason === 'OOMKilled') ?? containersWithLimit[0]
   if (container?.usage === undefined) return null
-  const { state, endReason, runIntervals, usage } = container
+  const { state, endReason, oomKillBytes, runIntervals, usage } = container
   const { limit, used } = usage.memory
   const isKilled = state === 'exited' && endReason === 'OOMKilled'
   // For a terminated container, the chart ends at its exit, so that a long backoff doesn't scroll the OOM
@@ -37,8 +37,7 @@ export function MemoryChart({ uid, width }: { readonly uid: string; readonly wid
   const points = [
     `0 ${bytesToY(samples[0]?.memory ?? (isKilled ? 0 : used))}`,
     ...samples.map(({ at, memory }) => `${timeToX(at)} ${bytesToY(memory)}`),
-    // The kubelet's last sample predates the OOM kill, so extend the line to the limit.
-    `${WIDTH} ${bytesToY(isKilled ? limit : used)}`,
+    `${WIDTH} ${bytesToY(isKilled ? (oomKillBytes ?? used) : used)}`,
   ].join('L')
   const usedText = state === 'running' ? formatMemory(used) : '–'
   const usageText = isKilled ? 'OOMKilled' : usedText

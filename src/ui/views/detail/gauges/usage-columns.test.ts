@@ -20,6 +20,7 @@ const usage = {
 const makeContainer = (runIntervalSeconds: readonly number[], endReason = '') => ({
   runIntervals: runIntervalSeconds.map((at) => at * SECOND),
   endReason,
+  ...(endReason === 'OOMKilled' && { oomKillBytes: resourceUsage.limit }),
   usage,
 })
 

@@ -18,10 +18,11 @@ const COLUMN_MICROS = 2_000_000
  * their shape as time passes.
  */
 export function buildUsageColumns(
-  { usage, runIntervals, endReason }: Pick<ContainerView, 'usage' | 'runIntervals' | 'endReason'>,
+  container: Pick<ContainerView, 'usage' | 'runIntervals' | 'endReason' | 'oomKillBytes'>,
   resource: 'cpu' | 'memory',
   now: number,
 ): readonly UsageColumn[] {
+  const { usage, runIntervals, endReason, oomKillBytes } = container
   // `runIntervals` alternates between start times and exit times.
   const exitTimes = runIntervals.filter((_at, index) => index % 2 === 1)
   const killedAt = resource === 'memory' && endReason === 'OOMKilled' ? exitTimes.at(-1) : undefined
@@ -30,11 +31,7 @@ export function buildUsageColumns(
     const end = (newestColumn - COLUMN_COUNT + 1 + index) * COLUMN_MICROS
     const at = Math.min(now, end)
     const isKilled = killedAt !== undefined && killedAt <= end && killedAt > end - COLUMN_MICROS
-    if (isKilled) {
-      // A limit of 0 means that the container has none.
-      const used = usage?.memory.limit || (usage?.memory.used ?? 0)
-      return { used, isThrottled: false, isKilled }
-    }
+    if (isKilled) return { used: oomKillBytes ?? usage?.memory.used ?? 0, isThrottled: false, isKilled }
     const transitions = runIntervals.filter((time) => time <= at)
     const wasRunning = transitions.length % 2 === 1
     if (!wasRunning) return { used: 0, isThrottled: false, isKilled }
