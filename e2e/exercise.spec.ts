@@ -46,6 +46,8 @@ test('explains a wrong solution, accepts an alternative one, and shows the submi
 
   const { results } = texts
   await column.getByRole('button', { name: results.copy }).click()
+  // Over plain HTTP, the page can't write through the Clipboard API.
+  await page.evaluate(() => Reflect.set(navigator.clipboard, 'writeText', undefined))
   await page.keyboard.type('Ann')
   await page.keyboard.press('Enter')
   await expect(column.getByRole('button', { name: results.copied })).toBeVisible()

@@ -5,7 +5,9 @@ import './failure.css'
 import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { Button } from '../../ui/design/controls/button.tsx'
+import { copyText } from '../../ui/design/copy-text.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { notify } from '../../ui/store/notices.ts'
 import { useView } from '../../ui/store/view.ts'
 import { mayRestore, startOver } from './autosave/lazy.ts'
 
@@ -14,11 +16,9 @@ export function SimulationFailureBanner() {
   const failure = useView((view) => view.failure)
   const [copied, setCopied] = useState(false)
   if (failure === null) return null
-  const copy = (): void => {
-    navigator.clipboard?.writeText(failure.link).then(
-      () => setCopied(true),
-      () => undefined,
-    )
+  const copy = async (): Promise<void> => {
+    if (await copyText(failure.link)) setCopied(true)
+    else notify(app.copyFailed)
   }
   return (
     <section className="failure" role="alert" aria-label={app.failureTitle}>
@@ -35,7 +35,7 @@ export function SimulationFailureBanner() {
       <p>{app.failureDescription}</p>
       <p>
         <a href={failure.link}>{app.failureLink}</a>
-        <Button size="small" onClick={copy}>
+        <Button size="small" onClick={() => void copy()}>
           {copied ? app.copied : app.copy}
         </Button>
       </p>

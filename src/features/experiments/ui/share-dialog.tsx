@@ -16,7 +16,7 @@ const EMBED_SIZE = { width: 720, height: 420 }
 export function ShareDialog({ url, onClose }: { readonly url: string; onClose(): void }) {
   const { app } = useTexts()
   const texts = useTexts(experimentTexts)
-  const [isCopied, setCopied] = useState(false)
+  const [isCopied, setCopied] = useState<boolean | null>(null)
   const link = new URL(url, window.location.href).href
   return (
     <Dialog title={texts.link} onClose={onClose}>
@@ -31,6 +31,7 @@ export function ShareDialog({ url, onClose }: { readonly url: string; onClose():
         <Button variant="primary" onClick={() => void copyText(link).then(setCopied)}>
           {isCopied ? app.copied : app.copy}
         </Button>
+        {isCopied === false ? <p role="alert">{app.copyFailed}</p> : null}
         <LocalLinkNote link={link} />
         <EmbedSnippet url={`${link}&embed=1`} size={EMBED_SIZE} />
       </div>

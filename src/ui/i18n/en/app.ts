@@ -60,6 +60,7 @@ export const app = {
   failureLink: 'Replay link',
   copy: 'Copy',
   copied: 'Copied',
+  copyFailed: 'The browser blocked clipboard access. Copy the text manually.',
   downloadFailed:
     'Part of Vitrine couldn’t be downloaded. Check your connection, then try again to continue where you left off.',
   pageFailedTitle: 'Part of this page couldn’t be displayed',

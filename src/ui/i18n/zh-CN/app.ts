@@ -61,6 +61,7 @@ export const app: Texts<typeof english> = {
   failureLink: '重放链接',
   copy: '复制',
   copied: '已复制',
+  copyFailed: '浏览器已禁止访问剪贴板，请手动复制。',
   downloadFailed: '部分组件下载失败。请检查网络后重试，当前操作会继续执行。',
   pageFailedTitle: '部分页面内容无法显示',
   pageFailedDescription: '可能是网络连接已断开，或网站刚刚更新。',

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { useState } from 'react'
 import type { Block, Code, Inline, PortLink } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
+import { copyText } from '../../../../ui/design/copy-text.ts'
 import { CodeLines, Code as CodeSpan } from '../../../../ui/design/prose.tsx'
 import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
@@ -12,6 +13,7 @@ import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
+import { notify } from '../../../../ui/store/notices.ts'
 import { insertIntoTerminal, runInTerminal } from '../../../../ui/store/run-in-terminal.ts'
 import { isExamMode } from './exam-mode.ts'
 import { recordHintViewed } from './help-usage.ts'
@@ -116,12 +118,16 @@ function TableBlock({ head, rows }: Pick<Extract<Block, { kind: 'table' }>, 'hea
 
 function Listing({ code }: { readonly code: Code }) {
   const texts = useTexts(practiceTexts).exercise
+  const { app } = useTexts()
   const [isCopied, setCopied] = useState(false)
   // In an exam, a clickable command would reveal that it is needed.
   if (code.action === null || isExamMode) return <pre>{code.text}</pre>
   const isRunnable = code.action !== 'copy'
   const isFile = !isRunnable && FILE_CONTENT_PATTERN.test(code.text)
-  const copy = (): Promise<void> => navigator.clipboard.writeText(code.text).then(() => setCopied(true))
+  const copy = async (): Promise<void> => {
+    if (await copyText(code.text)) setCopied(true)
+    else notify(app.copyFailed)
+  }
   const copyTitle = isFile ? texts.copy : texts.copyToTerminal
   const copyIcon = isCopied ? '✓' : '↳'
   return (
@@ -131,7 +137,7 @@ function Listing({ code }: { readonly code: Code }) {
         className="exercise-listing"
         data-action={isRunnable || undefined}
         title={isRunnable ? texts.run : copyTitle}
-        onClick={() => (isFile ? copy().catch(() => {}) : sendToTerminal(code))}
+        onClick={() => (isFile ? void copy() : sendToTerminal(code))}
       >
         <CodeLines text={code.text.trimEnd()} />
         <span aria-hidden="true">{isRunnable ? '⏎' : copyIcon}</span>

@@ -1,12 +1,12 @@
 // The page header of an exercise or incident, with its title and menu entries.
 
 import { useEffect, useState } from 'react'
+import { copyText } from '../../../../ui/design/copy-text.ts'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { MenuEntry, MenuSection } from '../../../../ui/page/header/menu-entry.ts'
 import { PageHeader } from '../../../../ui/page/header/page-header.tsx'
 import { leavePacketView, useActiveView } from '../../../../ui/store/active-view.ts'
-import { getErrorMessage } from '../../../../ui/store/error-message.ts'
 import { useExerciseText, useHasIncident } from '../../../../ui/store/exercise.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
@@ -65,6 +65,7 @@ function useDiagramSection(): MenuSection {
 /** A menu entry for teachers that copies a link to the start of this exercise or incident. */
 function useCopyLink(): MenuEntry {
   const texts = useTexts(practiceTexts).results
+  const { app } = useTexts()
   const [isCopied, setCopied] = useState(false)
   const isMenuOpen = useMode(({ dialog }) => dialog === 'menu')
   useEffect(() => {
@@ -73,13 +74,13 @@ function useCopyLink(): MenuEntry {
   const copy = async (): Promise<void> => {
     const link = new URL(buildPageUrl(getAssignmentQuery()), window.location.href).href
     if (isLocalUrl(link)) notify(texts.linkIsLocal)
-    await navigator.clipboard.writeText(link)
-    setCopied(true)
+    if (await copyText(link)) setCopied(true)
+    else notify(`${app.copyFailed} ${link}`)
   }
   return {
     label: isCopied ? texts.copied : texts.copyLink,
     staysOpen: true,
     description: texts.linkAbout,
-    run: () => void copy().catch((error: unknown) => notify(getErrorMessage(error))),
+    run: () => void copy(),
   }
 }

@@ -4,10 +4,13 @@
 import './submit-result.css'
 import { useId, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
-import { Input } from '../../../../ui/design/controls/field.tsx'
+import { Input, TextArea } from '../../../../ui/design/controls/field.tsx'
+import { copyText } from '../../../../ui/design/copy-text.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { notify } from '../../../../ui/store/notices.ts'
 import { readStored, writeStored } from '../../../../ui/store/storage.ts'
 import type { SubmittedResult } from './result-link.ts'
 import { buildResultUrl, getAssignmentQuery, isReplay, MAX_NAME_LENGTH } from './result-link.ts'
@@ -50,6 +53,7 @@ export function SubmitResult({
   const fieldId = useId()
   const [studentName, setStudentName] = useState(loadSavedName)
   const [state, setState] = useState<'closed' | 'open' | 'copied'>('closed')
+  const [uncopiedText, setUncopiedText] = useState<string | null>(null)
   if (isReplay) return null
   const copy = async (): Promise<void> => {
     writeStored(NAME_STORAGE_KEY, studentName)
@@ -65,8 +69,10 @@ export function SubmitResult({
     })
     const url = new URL(path, window.location.href).href
     const time = new Date(startedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
-    await navigator.clipboard.writeText(texts.submission(studentName.trim(), summary, time, url))
-    setState('copied')
+    const submission = texts.submission(studentName.trim(), summary, time, url)
+    const isCopied = await copyText(submission)
+    setState(isCopied ? 'copied' : 'open')
+    setUncopiedText(isCopied ? null : submission)
   }
   if (state === 'closed')
     return (
@@ -80,7 +86,10 @@ export function SubmitResult({
       data-fills-row
       onSubmit={(event) => {
         event.preventDefault()
-        copy().catch(() => setState('open'))
+        copy().catch((error: unknown) => {
+          setState('open')
+          notify(getErrorMessage(error))
+        })
       }}
     >
       <label htmlFor={fieldId}>{texts.name}</label>
@@ -92,6 +101,7 @@ export function SubmitResult({
         ref={focusOnMount}
         onChange={({ target }) => {
           setStudentName(target.value)
+          setUncopiedText(null)
           setState('open')
         }}
       />
@@ -101,6 +111,17 @@ export function SubmitResult({
         <WholeWords>{texts.contentsHint}</WholeWords>
       </p>
       <p role="status">{state === 'copied' ? <WholeWords>{texts.paste}</WholeWords> : null}</p>
+      {uncopiedText === null ? null : <ManualCopy text={uncopiedText} />}
     </form>
+  )
+}
+
+function ManualCopy({ text }: { readonly text: string }) {
+  const { copyFailed } = useTexts().app
+  return (
+    <div className="submit-result-manual">
+      <span role="alert">{copyFailed}</span>
+      <TextArea readOnly aria-label={copyFailed} value={text} onFocus={({ target }) => target.select()} />
+    </div>
   )
 }
