@@ -174,6 +174,16 @@ test('an exam grades the work done in its iframe', async ({ openCopy }) => {
   await page.getByRole('button', { name: en.exam.finish }).click()
   await page.getByRole('button', { name: en.exam.confirmFinish }).click()
   await expect(page.getByText(en.exam.points(20))).toBeVisible(PLAYBACK_TIMEOUT)
+
+  // If the clipboard is blocked, the result is shown for manual copying.
+  await page.evaluate(() => {
+    Object.defineProperty(navigator, 'clipboard', { value: undefined })
+    document.execCommand = () => false
+  })
+  await page.getByRole('button', { name: en.results.copy }).click()
+  await page.getByRole('textbox', { name: en.results.name }).press('Enter')
+  const submission = page.getByRole('textbox', { name: en.app.copyFailed })
+  await expect(submission).toHaveValue(/file:[^?]+\?exam=developer&seed=7/)
 })
 
 test('a loopback link shows a warning, and opens in the single file wherever it is pasted', async ({

@@ -38,14 +38,16 @@ import { loadExams, matchesRequest } from './exam-storage.ts'
 import type { Track } from './tracks.ts'
 import { tracks } from './tracks.ts'
 
-const buildExamUrl = ({ track, seed, isLong }: ExamSpec): string => {
+const buildExamQuery = ({ track, seed, isLong }: ExamSpec): string => {
   const params = new URLSearchParams(window.location.search)
   params.set('exam', track)
   params.set('seed', String(seed))
   if (isLong) params.set('tasks', String(LONG_EXAM.tasks))
   else params.delete('tasks')
-  return buildPageUrl(params)
+  return String(params)
 }
+
+const buildExamUrl = (spec: ExamSpec): string => buildPageUrl(buildExamQuery(spec))
 
 const MAX_SEED = 10_000
 
@@ -84,7 +86,7 @@ export function ExamPage() {
       <Notices />
       <CurrentTask tasks={tasks} />
       <ExamResults
-        search={buildExamUrl(spec).slice(3)}
+        search={buildExamQuery(spec)}
         areas={tracks[spec.track]}
         tasks={tasks}
         exercises={exercises}
