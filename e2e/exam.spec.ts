@@ -16,7 +16,10 @@ test('an exam hides solutions, grades each task, and allows reviewing it afterwa
   await page.keyboard.press('Enter')
   await expect(task.getByRole('log').first()).toContainText('pod/page created')
   await page.getByRole('button', { name: exam.finish }).click()
+  // A failed download during grading doesn't cost any points.
+  await page.route('**/files.json*', (route) => route.fulfill({ body: '[' }), { times: 1 })
   await page.getByRole('button', { name: exam.confirmFinish }).click()
+  await page.getByRole('button', { name: exam.gradeAgain }).click()
   await expect(page.getByText(exam.points(20))).toBeVisible()
   await expect(page.getByRole('main')).toContainText('ready for the meeting.')
   await expectAccessible(page)

@@ -9,7 +9,7 @@ import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { buildLocalizedUrl } from '../../../../ui/store/page-url.ts'
 import { SubmitResult } from '../results/submit-result.tsx'
 import type { Task } from './choose-tasks.ts'
-import { openTask, useExam } from './exam.ts'
+import { openTask, retryGrading, useExam } from './exam.ts'
 import type { Area } from './tracks.ts'
 
 /** Out of 100 points. */
@@ -54,12 +54,19 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
     )
   // `share` is a task's credit, from 0 to 1.
   const points = computeScore(tasks, (task) => results[task]?.share ?? 0)
+  const hasUngradedTasks = Object.values(results).some(({ isUngraded }) => isUngraded === true)
   const seconds = Object.values(spent).reduce((sum, taskSeconds) => sum + taskSeconds, 0)
   return (
     <main className="exam-results">
       <h2 data-passed={points >= PASSING_SCORE}>{points >= PASSING_SCORE ? texts.passed : texts.failed}</h2>
       <p>{texts.points(points)}</p>
-      <WeakestArea areas={areas} tasks={tasks} />
+      {hasUngradedTasks ? (
+        <p role="alert">
+          {texts.gradingFailed} <Button onClick={() => void retryGrading(tasks)}>{texts.gradeAgain}</Button>
+        </p>
+      ) : (
+        <WeakestArea areas={areas} tasks={tasks} />
+      )}
       <ol>
         {tasks.map((task, index) => (
           <TaskRow
@@ -123,6 +130,7 @@ function TaskRow({ task, index, area, item }: RowProps) {
   const maxPoints = Math.round(task.points)
   const describeResult = () => {
     if (!startedTasks.includes(index)) return texts.notOpened
+    if (result?.isUngraded === true) return `${texts.notGraded} ${translate(result.says)}`
     // `says` is the output of the task's check.
     if (result !== undefined && translate(result.says).trim() !== '') return translate(result.says)
     return isDone ? texts.right : texts.wrong

@@ -29,6 +29,8 @@ export interface TaskResult {
   readonly share: number
   /** The feedback that the task's check printed, which may be empty. */
   readonly says: LocalizedText
+  /** True if grading failed and can be retried. `says` then holds the error message, if there is one. */
+  readonly isUngraded?: boolean
 }
 
 /** An exam attempt. Its field names and values are part of the localStorage format. */

@@ -145,14 +145,27 @@ export function tickExam(tasks: readonly Task[]): void {
   if (Date.now() >= end) void finishExam(tasks)
 }
 
-/** Grades the tasks sequentially, because each check is CPU-bound. */
 export async function finishExam(tasks: readonly Task[]): Promise<void> {
   if (useExam.getState().phase !== 'running' || tasks.length === 0) return
   useExam.setState({ phase: 'judging' })
   await flushOpenTask()
   useExam.setState({ open: null })
-  const { begun: startedTasks, records } = useExam.getState()
+  await gradeRemainingTasks(tasks)
+}
+
+/** Grades the tasks whose grading failed, for example because their files couldn't be downloaded. */
+export async function retryGrading(tasks: readonly Task[]): Promise<void> {
+  if (useExam.getState().phase !== 'over' || tasks.length === 0) return
+  useExam.setState({ phase: 'judging' })
+  await gradeRemainingTasks(tasks)
+}
+
+/** Grades the tasks sequentially, because each check is CPU-bound. */
+async function gradeRemainingTasks(tasks: readonly Task[]): Promise<void> {
+  const { begun: startedTasks, records, results } = useExam.getState()
   for (const task of startedTasks) {
+    const previous = results[task]
+    if (previous !== undefined && previous.isUngraded !== true) continue
     const { record, ...result } = await gradeTask(tasks[task]?.exercise ?? '', records[task] ?? '')
     // A crashed worker must not cost points. Grading restarts when the session is restored.
     if (useView.getState().disconnectReason !== null) return

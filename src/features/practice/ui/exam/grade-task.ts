@@ -1,19 +1,15 @@
 // Grades an exam task by replaying the student's actions in the exam page's session and running the check
 // there.
 
-import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
 import { useView, waitForView } from '../../../../ui/store/view.ts'
 import { BUILT_IN_FOLDER, findExercise } from '../exercise/folders/index.ts'
 import { computeOutcome } from '../results/outcome.ts'
+import type { TaskResult } from './exam-storage.ts'
 
-interface GradedTask {
-  /** The credit for the task, from 0 to 1. */
-  readonly share: number
-  /** The output of the check, or an error message if grading failed. */
-  readonly says: LocalizedText
+interface GradedTask extends TaskResult {
   /** The record of the student's actions, including the check. */
   readonly record: string
 }
@@ -21,9 +17,10 @@ interface GradedTask {
 const EMPTY_TEXT = toLocalizedText('')
 
 export async function gradeTask(exercise: string, record: string): Promise<GradedTask> {
+  if (record === '') return { share: 0, says: EMPTY_TEXT, record }
   try {
     const files = await findExercise({ exercises: BUILT_IN_FOLDER, exercise })
-    if (files === null || record === '') return { share: 0, says: EMPTY_TEXT, record }
+    if (files === null) return { share: 0, says: EMPTY_TEXT, record, isUngraded: true }
     const exerciseView = await call('exercise', files)
     await call('open', { scenario: 'exercise', exercise: files, shared: record })
     await call('check', {})
@@ -38,6 +35,6 @@ export async function gradeTask(exercise: string, record: string): Promise<Grade
     }
   } catch (error) {
     const reason = getErrorMessage(error)
-    return { share: 0, says: toLocalizedText(reason), record }
+    return { share: 0, says: toLocalizedText(reason), record, isUngraded: true }
   }
 }
