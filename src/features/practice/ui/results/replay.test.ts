@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest'
-import { mergeEditorCommands } from './replay.ts'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { mergeEditorCommands, replaySubmission } from './replay.ts'
 
 test('the outcome of an edit is merged into the command that opened the editor', () => {
   const errorOutput = {
@@ -17,4 +17,12 @@ test('the outcome of an edit is merged into the command that opened the editor',
     { at: 1, line: 'kubectl edit deployment web', output: [errorOutput], exitCode: 1 },
     { at: 4, line: 'kubectl get pods', output: [], exitCode: 0 },
   ])
+})
+
+test('a submission whose exercise fails to load resolves with an error', async () => {
+  vi.stubGlobal('fetch', async () => new Response('['))
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const result = await replaySubmission({ search: 'exercises=practice&exercise=web', record: 'a' })
+  expect(result.outcome).toBeNull()
+  expect(result.error).not.toBe('')
 })

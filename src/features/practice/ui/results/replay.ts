@@ -5,6 +5,7 @@ import type { ReplayReport } from '../../../../session/protocol/replay-report.ts
 import type {
   CheckView,
   CommandView,
+  ExerciseView,
   IncidentCause,
   IncidentView,
 } from '../../../../session/protocol/views.ts'
@@ -55,41 +56,47 @@ export interface ReplayResult {
 
 export const submissionKey = ({ search, record }: Submission): string => `${search}#${record}`
 
-async function replaySubmission({ search, record }: Submission): Promise<ReplayResult> {
-  const files = await loadExerciseFiles(parsePageUrl(`?${search}`, ''))
-  const exerciseView = files === null ? null : await call('exercise', files)
-  const defaults = {
-    outcome: null,
-    replay: null,
-    start: 0,
-    end: 0,
-    checks: [],
-    impact: [],
-    checkFailure: null,
-    causes: exerciseView?.incident?.causes ?? [],
-  }
-  const title = exerciseView?.title ?? toLocalizedText(search)
-  let replay: ReplayReport | undefined
+/** Never rejects, because a submission without a result would block the ones after it. */
+export async function replaySubmission({ search, record }: Submission): Promise<ReplayResult> {
+  let exerciseView: ExerciseView | undefined
   try {
-    if (files === null || exerciseView === null) throw new Error(search)
-    replay = (await call('open', { scenario: 'exercise', exercise: files, shared: record })).replay
+    const files = await loadExerciseFiles(parsePageUrl(`?${search}`, ''))
+    if (files === null) throw new Error(search)
+    exerciseView = await call('exercise', files)
+    const { replay } = await call('open', { scenario: 'exercise', exercise: files, shared: record })
+    return await readResult(exerciseView, replay ?? null)
   } catch (error) {
     // The typed commands can still be extracted from the record.
     const lines = await call('linesOf', record).catch(() => [])
-    const linesWithoutOutput = lines.map((line) => ({ ...line, output: [], exitCode: null }))
-    return { ...defaults, title, error: getErrorMessage(error), lines: linesWithoutOutput }
+    return {
+      title: exerciseView?.title ?? toLocalizedText(search),
+      outcome: null,
+      error: getErrorMessage(error),
+      replay: null,
+      start: 0,
+      end: 0,
+      lines: lines.map((line) => ({ ...line, output: [], exitCode: null })),
+      checks: [],
+      causes: exerciseView?.incident?.causes ?? [],
+      impact: [],
+      checkFailure: null,
+    }
   }
+}
+
+/** Reads the result from the session that has just been replayed. */
+async function readResult(exerciseView: ExerciseView, replay: ReplayReport | null): Promise<ReplayResult> {
   const { practice, clock, timeline, diagram } = useView.getState()
   if (practice === null) throw new Error('the open exercise has no practice state')
   const resolution = practice.incident?.resolution ?? null
   return {
-    ...defaults,
+    causes: exerciseView.incident?.causes ?? [],
     impact: resolution?.impact ?? [],
     checkFailure: resolution === null ? null : await call('objection').catch(() => null),
-    title,
+    title: exerciseView.title,
     outcome: computeOutcome(exerciseView, practice, clock.now),
     error: '',
-    replay: replay ?? null,
+    replay,
     start: timeline.start,
     end: clock.now,
     lines: mergeEditorCommands(Object.values(diagram.terminal).filter(({ at }) => at >= practice.readyAt)),
