@@ -97,14 +97,16 @@ const getPrimarySubtag = (tag: string): string => tag.toLowerCase().replace(/-.*
 export const detectLanguage = ([preferred = '']: readonly string[]): Language =>
   LANGUAGES.find((language) => getPrimarySubtag(language) === getPrimarySubtag(preferred)) ?? DEFAULT_LANGUAGE
 
-export const useSettings = create<Settings>(() =>
-  parseSettings(readStored(storageKey), globalThis.navigator?.languages ?? []),
-)
+const loadSettings = (): Settings =>
+  parseSettings(readStored(storageKey), globalThis.navigator?.languages ?? [])
+
+export const useSettings = create<Settings>(loadSettings)
 
 /** Changes settings and saves them to storage. */
 export function changeSettings(change: Partial<Settings>): void {
   useSettings.setState(change)
-  writeStored(storageKey, useSettings.getState())
+  // Start from the stored settings, because the current ones may include temporary overrides.
+  writeStored(storageKey, { ...loadSettings(), ...change })
 }
 
 /** Changes settings without writing to storage, for example for `?lang=`. */

@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { Frame } from '../../session/protocol/frame.ts'
 import type { HostView } from '../../session/protocol/views.ts'
+import { createMemoryStorage } from '../testing/memory-storage.ts'
 import { memoizeLast } from './memoize-last.ts'
-import { detectLanguage, parseSettings } from './settings.ts'
+import { changeSettings, detectLanguage, overrideSettings, parseSettings } from './settings.ts'
 import { applyFrame, estimateVirtualTime, patchDiagram, useView } from './view.ts'
 
 const host = (name: string, up = true): HostView => ({ name, role: 'node', up })
@@ -103,4 +104,14 @@ test('memoizeLast reuses the result only for identical arguments', () => {
 test('the tools are closed by default and restored from storage', () => {
   expect(parseSettings(null, ['en']).tools).toBe(false)
   expect(parseSettings('{"tools":true}', ['en']).tools).toBe(true)
+})
+
+test('changing a setting does not save a temporary language override', () => {
+  vi.stubGlobal('localStorage', createMemoryStorage())
+  onTestFinished(() => void vi.unstubAllGlobals())
+  changeSettings({ language: 'zh-CN' })
+  overrideSettings({ language: 'en' })
+  changeSettings({ theme: 'dark' })
+  const stored = parseSettings(localStorage.getItem('vitrine.settings'), [])
+  expect(stored).toMatchObject({ language: 'zh-CN', theme: 'dark' })
 })
