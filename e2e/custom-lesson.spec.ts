@@ -79,6 +79,12 @@ test('a teacher turns a lab session into a lesson and presents it from its link 
   })
 
   await test.step('the draft survives a reload and a rejected file', async () => {
+    const readChangedAt = (): Promise<number> =>
+      page.evaluate(() => {
+        const id = new URLSearchParams(window.location.search).get('draft')
+        return JSON.parse(localStorage.getItem(`vitrine.lesson-draft ${id}`) ?? '').changedAt
+      })
+    const changedAt = await readChangedAt()
     await page.reload()
     await expect(page.getByRole('textbox', { name: authoring.narration(2) })).toHaveValue('又补了一个。')
     await vitrine.button(authoring.drafts).click()
@@ -88,6 +94,7 @@ test('a teacher turns a lab session into a lesson and presents it from its link 
       .locator('input[type="file"]')
       .setInputFiles(createLessonFile(oversizedLesson))
     await expect(page.getByRole('dialog').getByRole('alert')).toContainText('steps：数值过大')
+    expect(await readChangedAt()).toBe(changedAt)
     await page.keyboard.press('Escape')
     await expect(status).toContainText(authoring.allStepsRun(3))
   })

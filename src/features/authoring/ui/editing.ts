@@ -96,9 +96,13 @@ function storeReports(reports: readonly StepReport[]): void {
     const report = reports[index]
     return report !== undefined && !hasFailed(report)
   }
-  updateDraft(({ entries }) => ({
-    entries: entries.map((entry, index) => (hasSucceeded(index) ? { ...entry, hasWorked: true } : entry)),
-  }))
+  if (draft === null) return
+  const entries = draft.entries.map((entry, index) =>
+    hasSucceeded(index) ? { ...entry, hasWorked: true as const } : entry,
+  )
+  // A replay isn't an edit, so `changedAt` stays the same.
+  const replayedDraft = { ...draft, entries }
+  useEditorStore.setState({ draft: replayedDraft, isStored: storeDraft(replayedDraft) })
 }
 
 /** Updates and stores the draft, and replays it if its script changed. */
