@@ -5,7 +5,10 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { useView } from './view.ts'
 
 interface QueryOptions<Result> {
-  /** Passing a different function starts a new query immediately, so this must be memoized. */
+  /**
+   * Passing a different function starts a new query immediately, so this must be memoized. It must not
+   * reject, which would stop the refetching. Resolve to null instead to keep the previous result.
+   */
   readonly query: () => Promise<Result>
   readonly pauseMillis: number
   /** Returns true if the result is incomplete, in which case another request continues the work. */
