@@ -333,6 +333,7 @@ export const layers: readonly Layer[] = [
     imports: [USER_FILES],
     types: [PROTOCOL, ...featureSharedFolders],
     packages: [
+      'node:async_hooks',
       'node:child_process',
       'node:events',
       'node:fs',

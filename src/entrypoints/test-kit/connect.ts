@@ -1,5 +1,6 @@
 // Implements the test kit's API on top of a cluster's control API.
 
+import { AsyncLocalStorage } from 'node:async_hooks'
 import type { LogEntry } from '../../session/protocol/log-view.ts'
 import type { Cluster, CommandResult, InNamespace, KubectlOptions } from './cluster.ts'
 import { readReferencedFiles, resolveManifests } from './manifest-files.ts'
@@ -62,27 +63,25 @@ const KIT_STACK_FRAME = /entrypoints[\\/]test-kit[\\/](?!.*\.test\.)/
  * in the test instead of into the kit.
  */
 function createInternals(server: ServerProcess, wrapCall: CallWrapper): ClusterInternals {
-  let depth = 0
+  // The async context distinguishes nested calls from concurrent ones, as in `Promise.all`.
+  const insideCall = new AsyncLocalStorage<true>()
   const advanceClock = async (micros: number): Promise<number> =>
     (await server.json<{ now: number }>('POST /clock', { advance: `${micros}us` })).now
   const readClock = (): Promise<number> => advanceClock(0)
   return {
     server,
     async call(title, run) {
-      if (depth > 0) return run()
+      if (insideCall.getStore() === true) return run()
       const stack = new Error().stack?.split('\n').slice(1) ?? []
       const stackFrames = stack.filter((frame) => !KIT_STACK_FRAME.test(frame)).join('\n')
       const [line = ''] = title.split('\n')
       return wrapCall({ title: line.slice(0, MAX_TITLE_LENGTH), stackFrames }, async () => {
-        depth++
         try {
-          return await run()
+          return await insideCall.run(true, run)
         } catch (error) {
           if (error instanceof Error && stackFrames !== '')
             error.stack = `${error.name}: ${error.message}\n${stackFrames}`
           throw error
-        } finally {
-          depth--
         }
       })
     },
