@@ -11,7 +11,10 @@ declare const self: ServiceWorkerGlobalScope
  */
 declare const BUILD: { readonly version: string; readonly paths: readonly string[] }
 
-const CACHE_PREFIX = 'vitrine '
+/** Includes the scope, because all installations on an origin share its cache storage. */
+const CACHE_PREFIX = `vitrine ${self.registration.scope} `
+/** Before 0.7.0, cache names had no scope. */
+const UNSCOPED_CACHE_NAME = /^vitrine \S+$/
 const PAGE = 'index.html'
 /** An unresponsive network is treated as offline after this time. */
 const NETWORK_TIMEOUT_MILLIS = 4_000
@@ -44,10 +47,15 @@ async function precache(): Promise<void> {
   await Promise.all(Array.from({ length: MAX_CONCURRENT_DOWNLOADS }, drainQueue))
 }
 
+async function belongsToInstallation(name: string): Promise<boolean> {
+  if (!UNSCOPED_CACHE_NAME.test(name)) return name.startsWith(CACHE_PREFIX)
+  return (await caches.match(PAGE, { cacheName: name, ignoreVary: true })) !== undefined
+}
+
 async function deleteOldCaches(): Promise<void> {
-  const oldCacheNames = (await caches.keys()).filter(
-    (name) => name.startsWith(CACHE_PREFIX) && name !== cacheName,
-  )
+  const oldCacheNames: string[] = []
+  for (const name of await caches.keys())
+    if (name !== cacheName && (await belongsToInstallation(name))) oldCacheNames.push(name)
   // Caches are listed in creation order, so the last one is the previous version's, which is kept.
   await Promise.all(oldCacheNames.slice(0, -1).map((name) => caches.delete(name)))
 }
