@@ -51,9 +51,15 @@ async function* readLines(response: Response): AsyncGenerator<string> {
   if (!response.ok || response.body === null)
     throw new CommandError('NotThere', `${response.url}: ${response.status}`)
   let partialLine = ''
-  for await (const text of response.body.pipeThrough(new TextDecoderStream())) {
-    const lines = (partialLine + text).split('\n')
-    partialLine = lines.pop() ?? ''
-    yield* lines
+  // Safari doesn't support `for await` on a `ReadableStream`.
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader()
+  try {
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+      const lines = (partialLine + chunk.value).split('\n')
+      partialLine = lines.pop() ?? ''
+      yield* lines
+    }
+  } finally {
+    await reader.cancel()
   }
 }
