@@ -23,10 +23,13 @@ const sourceFolders = [
 const configFiles = [
   'package-lock.json',
   'scripts/build/command-line.config.ts',
+  'scripts/build/licenses.ts',
   'scripts/build/page-sources.ts',
   'scripts/build/planted-bug.ts',
   'scripts/build/read-scenarios.ts',
   'scripts/build/scenario-modules.ts',
+  'src/ui/course/learning-path/path.ts',
+  'src/ui/store/page-files.ts',
 ]
 const bundleCacheDir = join(root, '.cache', 'cli')
 const MAX_BUNDLE_AGE_MILLIS = 3_600_000
