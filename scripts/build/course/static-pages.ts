@@ -64,8 +64,13 @@ const createPageMiddleware =
   async ({ url = '' }, response, next) => {
     const path = url.slice(1).split('?')[0] ?? ''
     const isPage = path.startsWith(`${COURSE_DIR}/`) && /\.(html|css)$/.test(path)
-    const course = isPage ? await readCourse().catch(next) : undefined
-    const source = course === undefined ? undefined : buildStaticFiles(course, site).get(path)
+    if (!isPage) return next()
+    let source: string | undefined
+    try {
+      source = buildStaticFiles(await readCourse(), site).get(path)
+    } catch (error) {
+      return next(error)
+    }
     if (source === undefined) return next()
     response.setHeader('Content-Type', `text/${path.split('.').at(-1)}; charset=utf-8`).end(source)
   }
