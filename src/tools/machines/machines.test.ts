@@ -248,3 +248,9 @@ test('long loops and background jobs keep the user of the login', () => {
   expect(run('whoami & wait', session)).toMatch(/^ann$/m)
   expect(run('ssh node-1 "whoami & wait"', session)).toMatch(/^root$/m)
 })
+
+test("sudo and su run a command as root from another user's shell", () => {
+  const session = new Terminal(1)
+  for (const line of ['ssh node-1', 'useradd -m ann', 'su ann']) session.type(line)
+  expect(run('sudo whoami; su -c whoami; whoami', session)).toMatch(/^root\nroot\nann\n/)
+})

@@ -132,11 +132,13 @@ const createUserShell = (user: User): ShellSnapshot => {
 const findUser = (name: string): Task<User | undefined> =>
   step(({ files }) => readUsers(files).find((user) => user.name === name))
 
+const resolveUserName = (user: User | undefined): string =>
+  user === undefined || user.uid === 0 ? 'root' : user.name
+
 /** Runs a command as another user. */
 const runAs = (run: Run, user: User, command: readonly string[]): Task<number> => {
   const environment = new Map([...run.environment, ...Object.entries(getUserEnvironment(user))])
-  const task = run.run(command, { environment })
-  return user.uid === 0 ? task : runAsUser(user.name, task)
+  return runAsUser(resolveUserName(user), run.run(command, { environment }))
 }
 
 /** Implements `su - ann` and `su ann -c "ls"`, without prompting for a password. */
@@ -172,8 +174,7 @@ const sudoOnMachine: LongProgram = function* (run) {
       ? options.has('i') || options.has('s')
       : /^(?:su|bash)(?: -[a-z]*)?(?: root)?$/.test(command.join(' '))
   if (isShell) return yield* runNestedShell(run, user)
-  const task = sudo(run)
-  return yield* user === undefined || user.uid === 0 ? task : runAsUser(user.name, task)
+  return yield* runAsUser(resolveUserName(user), sudo(run))
 }
 
 export const ROOT_PROGRAMS: Readonly<Record<string, LongProgram>> = { su, sudo: sudoOnMachine }
@@ -182,12 +183,7 @@ export const ROOT_PROGRAMS: Readonly<Record<string, LongProgram>> = { su, sudo: 
  * Implements `docker exec` and `minikube ssh` for a node of a local cluster.
  * @param command a line for the node's shell to parse
  */
-export function* enterNode(
-  run: Run,
-  host: string,
-  command: string,
-  software: MachineSoftware,
-): Task<number> {
+export function* enterNode(run: Run, host: string, command: string, software: MachineSoftware): Task<number> {
   const machine = yield* connectToHost(run, host)
   if (typeof machine === 'number') return machine
   const isShell = command === '' || /^(?:\/bin\/)?(?:ba)?sh(?: -l)?$/.test(command)
