@@ -136,7 +136,7 @@ function ScaledPod({ pod, allocatable }: { readonly pod: PodView; readonly alloc
   const subjectClass = useSubjectClass()
   const [ref, width] = useCardWidth()
   const used = pod.containers.reduce((sum, { usage }) => sum + (usage?.cpu.used ?? 0), 0)
-  const { cpu } = pod.requests
+  const { cpu } = pod.reserved
   const showsUsage = width !== null && width >= MIN_USAGE_WIDTH
   return (
     <div className="scores-pod" style={{ width: toPercent(cpu / allocatable) }}>
