@@ -51,14 +51,16 @@ function copyArray(
   previous: readonly unknown[],
   isMutable: boolean,
 ): readonly unknown[] {
-  let copy = previous !== NO_PREVIOUS_ARRAY && previous.length === list.length ? undefined : list.slice()
+  const mayBeUnchanged = previous !== NO_PREVIOUS_ARRAY && previous.length === list.length
+  let copy = mayBeUnchanged ? undefined : list.slice()
   for (let index = 0; index < list.length; index++) {
     const item = list[index]
     const previousValue = previous[index]
     const copiedValue = copyValue(item, previousValue, isMutable)
     if (copy === undefined) {
-      if (copiedValue === previousValue && (item !== undefined || index in list === index in previous))
-        continue
+      // A hole and an explicit `undefined` have the same value, but only the latter is `in` the array.
+      const differsByHole = item === undefined && index in list !== index in previous
+      if (copiedValue === previousValue && !differsByHole) continue
       // This is the first difference, so the earlier items can be reused from the previous copy.
       copy = list.slice()
       for (let i = 0; i < index; i++) if (typeof list[i] === 'object') copy[i] = previous[i]
@@ -123,7 +125,7 @@ function setOwnProperty(record: Record<string, unknown>, key: string, value: unk
   else record[key] = value
 }
 
-/** Assumes that the keys are primitives. */
+/** Returns `previous` if the entries and their order are unchanged. Assumes that the keys are primitives. */
 function copyMap(
   map: ReadonlyMap<unknown, unknown>,
   previous: ReadonlyMap<unknown, unknown> | undefined,
@@ -136,6 +138,7 @@ function copyMap(
     const copiedValue = copyValue(value, previousValue, isMutable)
     if (copy === undefined) {
       if (copiedValue === previousValue && previousKeys?.next().value === key) continue
+      // This is the first difference, so the earlier values can be reused from the previous copy.
       copy = new Map(map)
       for (const [earlierKey, earlierValue] of map) {
         if (earlierKey === key) break

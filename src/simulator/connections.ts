@@ -89,7 +89,8 @@ export class Connections {
    */
   connect(from: ConnectionEndpoint, to: ConnectionEndpoint): number {
     this.endpoints.push(from.index, to.index, to.index, from.index)
-    const channel = this.arrivals.push(NOT_CONNECTED, NOT_CONNECTED) - 2
+    const channel = this.arrivals.length
+    this.arrivals.push(NOT_CONNECTED, NOT_CONNECTED)
     this.latencies.push(undefined, undefined)
     this.getOrCreateChannels(to.index).set(from.id, channel + 1)
     this.getOrCreateChannels(from.index).set(to.id, channel)
@@ -108,11 +109,12 @@ export class Connections {
   send(channel: number, arrival: Micros, ordered: boolean): Micros {
     const { arrivals } = this
     // A process that is connected to itself uses one channel for both directions.
-    const reverseChannel =
-      this.receiverIndex(channel) === this.receiverIndex(channel ^ 1) ? channel : channel ^ 1
+    const isLoopback = this.receiverIndex(channel) === this.receiverIndex(channel ^ 1)
+    const reverseChannel = isLoopback ? channel : channel ^ 1
     if (arrivals[reverseChannel] === NOT_CONNECTED) arrivals[reverseChannel] = 0
     const previous = this.lastArrivalOn(channel)
     if (!ordered) {
+      // Opens the channel if it was closed, without delaying later messages.
       arrivals[channel] = previous
       return arrival
     }

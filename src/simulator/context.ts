@@ -12,6 +12,7 @@ import type { HostProcessInfo, ImpairmentValue, Slot } from './slot.ts'
 import { findImpairment, nextRandom } from './slot.ts'
 import type { LocalEvent } from './trace.ts'
 import type { TraceRecorder } from './trace-recorder.ts'
+import { SIMULATOR_ID } from './trace-recorder.ts'
 
 /** The operations that let a process control the lifecycle of processes and hosts. */
 export interface Supervision {
@@ -54,9 +55,9 @@ export class DeliveryContext implements Context {
   handle(definition: ProcessDefinition | undefined, slot: Slot, delivery: Delivery): void {
     this.slot = slot
     this.now = delivery.deliveredAt
-    // Timers and messages from the simulator (whose ID is `'kernel'`) are not recorded in the trace, so their
-    // effects inherit the delivery's cause.
-    const isUntraced = delivery.from === delivery.to || delivery.from === 'kernel'
+    // Timers and messages from the simulator are not recorded in the trace, so their effects inherit the
+    // delivery's cause.
+    const isUntraced = delivery.from === delivery.to || delivery.from === SIMULATOR_ID
     this.cause = isUntraced ? delivery.cause : delivery.seq
     try {
       definition?.handle(slot.state, delivery, this)

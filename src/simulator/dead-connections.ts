@@ -23,7 +23,10 @@ export function markConnectionsDead(context: FaultContext, slot: Slot): void {
 }
 
 /** False if the connection to `peer` is dead and the peer has not received the reset yet. */
-export const isNotified = (slot: Slot, peer: ProcessId): boolean => (slot.deadConnections.get(peer) ?? 1) > 0
+export function isNotified(slot: Slot, peer: ProcessId): boolean {
+  const since = slot.deadConnections.get(peer)
+  return since === undefined || since > 0
+}
 
 const asResetMessage = ({ message }: Delivery) => message as SimulatorMessage & { readonly type: 'reset' }
 
@@ -36,8 +39,11 @@ export function isFromDeadConnection(context: FaultContext, slot: Slot, delivery
   if (delivery.type === 'reset') return asResetMessage(delivery).upTo < slot.startSeq
   const since = slot.deadConnections.get(from)
   if (since === undefined) return false
+  const isPeerNotified = since > 0
+  if (isPeerNotified) return seq < since
   // A peer that has not been notified can only have a new connection if it has restarted in the meantime.
-  return since > 0 ? seq < since : context.slotOf(from).startSeq <= -since
+  const endSeq = -since
+  return context.slotOf(from).startSeq <= endSeq
 }
 
 /**
@@ -51,11 +57,13 @@ export function markNotified(
 ): { readonly peer: ProcessId; readonly upTo: number } {
   const { peer, upTo } = asResetMessage(delivery)
   const since = context.slotOf(peer).deadConnections.get(process)
+  if (since === undefined || since > 0) return { peer, upTo }
+  const endSeq = -since
   // The peer's entry may refer to a later connection than the one being reset.
-  if (since === undefined || since > 0 || upTo < -since) return { peer, upTo }
+  if (upTo < endSeq) return { peer, upTo }
   const { startSeq } = context.slotOf(process)
   // If the process has restarted since the connection died, all its messages already used a new connection.
-  const hasRestarted = startSeq > -since
+  const hasRestarted = startSeq > endSeq
   recordDeadConnection(context.mutableSlot(peer), process, hasRestarted ? startSeq : context.seq + 1)
   return { peer, upTo: hasRestarted ? upTo : Math.max(upTo, context.seq) }
 }

@@ -15,6 +15,7 @@ import type { Slot } from './slot.ts'
 export function dial(context: FaultContext, from: Slot, address: Address): ProcessId {
   if (typeof address === 'string') return address
   const healthyServers = address.servers.filter((id) => isHealthy(context, from, context.slotOf(id)))
+  // The number at the end of the host name, as in `node-3`, takes the place of a hash of the source address.
   const hostNumber = Number(/[0-9]+$/.exec(from.host)?.[0] ?? 1)
   return healthyServers[(hostNumber - 1) % healthyServers.length] ?? (address.servers[0] as ProcessId)
 }

@@ -172,7 +172,7 @@ export interface FaultContext {
   definition(kind: string): ProcessDefinition
   getHost(host: HostName): Host
   setHostUp(host: HostName, up: boolean): void
-  /** Starts a stopped process, initializing its state from its disk. */
+  /** Starts a stopped process, initializing its state from its disk. `boot` is as in `StartConditions`. */
   initialize(slot: Slot, boot: boolean, cause: number): void
   record(event: SimulatorEvent, cause: number): number
   /** Applies primitives after a delay, for example to restart a process or to detect a dead peer. */

@@ -1,4 +1,5 @@
-// Times out the connections of clients that define a `keepalive`. Only the client is notified, because the server can't be reached.
+// Times out the connections of clients that define a `keepalive`. Only the client is notified, because the
+// server can't be reached.
 
 import { listSortedPeers } from './dead-connections.ts'
 import type { FaultContext, FaultPrimitive } from './fault-primitives.ts'

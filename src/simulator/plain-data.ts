@@ -3,7 +3,7 @@
 import { assert } from './assert.ts'
 import { isCowMap } from './collections/cow-map.ts'
 import { IdMap } from './collections/id-map.ts'
-import { hashString } from './random.ts'
+import { FNV_OFFSET_BASIS, hashString, UINT32_RANGE } from './random.ts'
 
 /**
  * Freezes plain data recursively, skipping values that are already frozen. A `CowMap`, `IdMap` or `Map`
@@ -33,6 +33,22 @@ const MIN_CACHED_WEIGHT = 24
  */
 const GENERATION_SIZE = 100_000
 
+// Tags that distinguish types and delimit collections. The values are arbitrary, but digests depend on them.
+const TAG_STRING = 1
+const TAG_INT32 = 2
+const TAG_FLOAT = 3
+const TAG_TRUE = 4
+const TAG_FALSE = 5
+const TAG_NULL = 6
+const TAG_UNDEFINED = 7
+const TAG_OBJECT = 8
+const TAG_ARRAY_START = 9
+const TAG_ARRAY_END = 10
+const TAG_ENTRIES_START = 11
+const TAG_RECORD_END = 12
+const TAG_LARGE_INTEGER = 13
+const TAG_MAP_END = 14
+
 /**
  * Mixes plain data into a running 32-bit hash. Key order affects the hash, but `undefined` fields and
  * freezing do not. Each object is hashed separately and then mixed in, so the hash of a large frozen object
@@ -48,23 +64,20 @@ export class PlainHasher {
   /** The number of values hashed so far. */
   private weight = 0
 
-  /**
-   * Returns `hash` with `value` mixed in. The small integers passed to `mix` are arbitrary tags that
-   * distinguish types and delimit collections.
-   */
+  /** Returns `hash` with `value` mixed in. */
   hash(value: unknown, hash: number): number {
     this.weight++
     switch (typeof value) {
       case 'string':
-        return hashString(value, mix(hash, 1))
+        return hashString(value, mix(hash, TAG_STRING))
       case 'number':
         return hashNumber(value, hash)
       case 'boolean':
-        return mix(hash, value ? 4 : 5)
+        return mix(hash, value ? TAG_TRUE : TAG_FALSE)
       case 'object':
-        return value === null ? mix(hash, 6) : mix(mix(hash, 8), this.hashObject(value))
+        return value === null ? mix(hash, TAG_NULL) : mix(mix(hash, TAG_OBJECT), this.hashObject(value))
       case 'undefined':
-        return mix(hash, 7)
+        return mix(hash, TAG_UNDEFINED)
       default:
         assert(false, `a ${typeof value} is not plain data`)
     }
@@ -97,23 +110,22 @@ export class PlainHasher {
   }
 
   private hashContents(value: object): number {
-    const FNV_OFFSET_BASIS = 2166136261
     let hash = FNV_OFFSET_BASIS
     if (Array.isArray(value)) {
-      hash = mix(hash, 9)
+      hash = mix(hash, TAG_ARRAY_START)
       for (let i = 0; i < value.length; i++) hash = this.hash(value[i], hash)
-      return mix(hash, 10)
+      return mix(hash, TAG_ARRAY_END)
     }
-    hash = mix(hash, 11)
+    hash = mix(hash, TAG_ENTRIES_START)
     if (isCowMap(value)) {
       value.forEachPair((key, item) => {
         hash = this.hash(item, hashString(key, hash))
       })
-      return mix(hash, 12)
+      return mix(hash, TAG_RECORD_END)
     }
     if (value instanceof Map || value instanceof IdMap) {
       for (const [key, item] of value) hash = this.hash(item, this.hash(key, hash))
-      return mix(hash, 14)
+      return mix(hash, TAG_MAP_END)
     }
     for (const key in value) {
       const field = (value as Record<string, unknown>)[key]
@@ -122,10 +134,10 @@ export class PlainHasher {
       if (typeof field === 'string') {
         // A long text, such as a file's, weighs as much as one value per 64 characters.
         this.weight += 1 + (field.length >> 6)
-        hash = hashString(field, mix(hash, 1))
+        hash = hashString(field, mix(hash, TAG_STRING))
       } else hash = this.hash(field, hash)
     }
-    return mix(hash, 12)
+    return mix(hash, TAG_RECORD_END)
   }
 }
 
@@ -133,13 +145,14 @@ export class PlainHasher {
 export const hashPlain = (value: unknown, hash: number): number => new PlainHasher().hash(value, hash)
 
 function hashNumber(value: number, hash: number): number {
-  if ((value | 0) === value) return mix(mix(hash, 2), value)
-  return Number.isInteger(value) ? hashInteger(value, mix(hash, 13)) : hashString(String(value), mix(hash, 3))
+  if ((value | 0) === value) return mix(mix(hash, TAG_INT32), value)
+  if (Number.isInteger(value)) return hashInteger(value, mix(hash, TAG_LARGE_INTEGER))
+  return hashString(String(value), mix(hash, TAG_FLOAT))
 }
 
 /** Mixes an integer of up to 53 bits into the hash. */
 export function hashInteger(value: number, hash: number): number {
-  return mix(mix(hash, value | 0), Math.floor(value / 4294967296) | 0)
+  return mix(mix(hash, value | 0), Math.floor(value / UINT32_RANGE) | 0)
 }
 
 /** One mixing step, taken from the finalizer of MurmurHash3. */

@@ -54,8 +54,9 @@ export interface Context {
    */
   localDisk<Kind extends keyof Disks>(kind: Kind): Readonly<Disks[Kind]> | undefined
   /**
-   * Like `localDisk`, but for a process of this kind on any machine. The read bypasses the network and its faults, so each
-   * call must document the real mechanism that it replaces (invariant 2 in docs/ARCHITECTURE.md).
+   * Like `localDisk`, but for a process of this kind on any machine. The read bypasses the network and its
+   * faults, so each call must document the real mechanism that it replaces (invariant 2 in
+   * docs/ARCHITECTURE.md).
    */
   remoteDisk<Kind extends keyof Disks>(kind: Kind, process: ProcessId): Readonly<Disks[Kind]> | undefined
   /** True if the process is part of the topology, even if it is down or unreachable. */
@@ -67,7 +68,7 @@ export interface Context {
    * undefined if it is not active. Processes cannot inspect faults directly.
    */
   impairment(name: string): ImpairmentValue | undefined
-  /** Records an action of the process. Returns the event's `seq`, which may become the `cause` of later events. */
+  /** Records a trace event and returns its `seq`, which may become the `cause` of later events. */
   trace(event: LocalEvent): number
   /**
    * True if the trace listener consumes events of this type. Otherwise, the process can skip building an

@@ -2,11 +2,16 @@
 // checkpoint. The generator is mulberry32, which uses only integer operations and therefore gives the same
 // results in every engine.
 
+export const FNV_OFFSET_BASIS = 2_166_136_261
+const FNV_PRIME = 16_777_619
+/** 2^32, the number of distinct 32-bit values. */
+export const UINT32_RANGE = 4_294_967_296
+
 /** Computes the unsigned 32-bit FNV-1a hash of a string's UTF-16 code units, starting from `hash`. */
-export function hashString(text: string, hash = 2166136261): number {
+export function hashString(text: string, hash = FNV_OFFSET_BASIS): number {
   for (let i = 0; i < text.length; i++) {
     hash ^= text.charCodeAt(i)
-    hash = Math.imul(hash, 16777619)
+    hash = Math.imul(hash, FNV_PRIME)
   }
   return hash >>> 0
 }
@@ -18,5 +23,5 @@ export const advanceStream = (stream: number): number => (stream + 0x6d2b79f5) |
 export function streamValue(stream: number): number {
   let t = Math.imul(stream ^ (stream >>> 15), stream | 1)
   t ^= t + Math.imul(t ^ (t >>> 7), t | 61)
-  return ((t ^ (t >>> 14)) >>> 0) / 4294967296
+  return ((t ^ (t >>> 14)) >>> 0) / UINT32_RANGE
 }

@@ -1,4 +1,5 @@
-// The error that ends the simulation when a process violates an invariant. It holds what a developer needs to reproduce the bug.
+// The error that ends the simulation when a process violates an invariant. It holds what a developer needs
+// to reproduce the bug.
 import { getPanicMessage } from './panic.ts'
 import type { ProcessId } from './process.ts'
 

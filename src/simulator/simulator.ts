@@ -62,7 +62,10 @@ export class Simulator implements FaultContext {
    * keeps it in sync with `slotTable`.
    */
   private readonly definitionsBySlot: ProcessDefinition[] = []
-  /** Owns `seq` and the digest. Events and deliveries take their numbers from this one counter, so a cause has a lower `seq` than its effects. */
+  /**
+   * Owns `seq` and the digest. Events and deliveries take their numbers from this one counter, so a cause has
+   * a lower `seq` than its effects.
+   */
   private readonly recorder: TraceRecorder
   private readonly transport: Transport
   /** The context shared by all processes. Sharing is safe because deliveries are handled one at a time. */
@@ -147,7 +150,8 @@ export class Simulator implements FaultContext {
     const index =
       cachedIndex === UNKNOWN_SLOT_INDEX ? this.slotTable.indexOfProcess(delivery.to) : cachedIndex
     const slot = this.slotTable.at(index)
-    if (!slot.up || delivery.seq < slot.startSeq || isFromDeadConnection(this, slot, delivery)) {
+    const predatesStart = delivery.seq < slot.startSeq
+    if (!slot.up || predatesStart || isFromDeadConnection(this, slot, delivery)) {
       return this.rejectDelivery(slot, delivery)
     }
     const mutableSlot = this.slotTable.mutableAt(index)
@@ -174,6 +178,7 @@ export class Simulator implements FaultContext {
 
   private drainBacklog(process: ProcessId, at: Micros): void {
     const slot = this.mutableSlot(process)
+    // The `next` message is stale if the process has stopped or recovered since it was posted.
     if (slot.busyUntil !== at) return
     slot.busyUntil = 0
     // A rejected delivery does not make the process busy, so continue with the next one.
@@ -219,7 +224,8 @@ export class Simulator implements FaultContext {
     const since = slot.deadConnections.get(delivery.from) ?? 0
     const hasPeerTimedOut = isConnectionDead && since < 0 && slot.startSeq <= -since
     let upTo = this.seq
-    if (slot.up && !isConnectionDead) upTo = slot.startSeq - 1
+    const predatesRestart = slot.up && !isConnectionDead
+    if (predatesRestart) upTo = slot.startSeq - 1
     else if (hasPeerTimedOut) upTo = -since
     this.reset(delivery.from, delivery.to, delivery.seq, { upTo, locally: false })
   }

@@ -14,7 +14,10 @@ export class SlotTable {
   owner: SlotOwner = Object.freeze({})
   private readonly slots: Slot[] = []
   private readonly indexById = new Map<ProcessId, number>()
-  /** Filled on demand, so that `diskOnHost` needn't build a process ID for every packet and probe. Slots never move. */
+  /**
+   * Filled on demand, so that `diskOnHost` needn't build a process ID for every packet and probe. Entries
+   * stay valid because slots never move.
+   */
   private readonly indexByKindAndHost = new Map<string, Map<HostName, number>>()
 
   all(): readonly Slot[] {
@@ -55,7 +58,8 @@ export class SlotTable {
    * exist, is of another kind or has no disk.
    */
   diskOf<Kind extends keyof Disks>(kind: Kind, id: ProcessId): Disks[Kind] | undefined {
-    return readDisk(kind, this.slots[this.indexById.get(id) ?? -1])
+    const index = this.indexById.get(id)
+    return index === undefined ? undefined : readDisk(kind, this.slots[index])
   }
 
   /** Like `diskOf`, for the process `<host>/<kind>`. */

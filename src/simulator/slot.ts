@@ -109,10 +109,8 @@ export function recordProcessChange(
   reason: string,
   at: Micros,
 ): void {
-  slot.changes = Object.freeze([
-    ...slot.changes.slice(1 - MAX_RECORDED_CHANGES),
-    Object.freeze({ at, step, reason }),
-  ])
+  const retainedChanges = slot.changes.slice(-(MAX_RECORDED_CHANGES - 1))
+  slot.changes = Object.freeze([...retainedChanges, Object.freeze({ at, step, reason })])
 }
 
 /** The information about a process that is visible to its host's init system. */

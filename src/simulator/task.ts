@@ -214,14 +214,14 @@ export class TaskRunner<S> {
     this.runtime.table(state).running.delete(id)
   }
 
+  /** Runs the task until it waits for an effect, finishes or is canceled. */
   private drive(state: S, task: TaskState, effectResult: unknown, context: Context): void {
     const { running } = this.runtime.table(state)
     let result: unknown
     try {
-      const generator =
-        effectResult === NOT_STARTED ? this.createGenerator(task) : this.getOrRestoreGenerator(task, context)
-      const firstStep =
-        effectResult === NOT_STARTED ? generator.next() : this.resume(task, generator, effectResult)
+      const isNew = effectResult === NOT_STARTED
+      const generator = isNew ? this.createGenerator(task) : this.getOrRestoreGenerator(task, context)
+      const firstStep = isNew ? generator.next() : this.resume(task, generator, effectResult)
       let step = resolveLazyCodeEffects(generator, firstStep, context)
       while (!step.done) {
         const outcome = this.startEffect(state, task, step.value, context)

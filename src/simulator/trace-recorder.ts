@@ -13,6 +13,10 @@ export const SIMULATOR_ID: ProcessId = processId('kernel')
  * event, for example).
  */
 const ECHO_PLACEHOLDER: object = Object.freeze([])
+/** Hashed as the sender and the receiver of a simulator event, which has neither. */
+const NO_PROCESS_INDEX = -1
+/** Packs two process indexes into one integer. It exceeds any realistic number of processes. */
+const PROCESS_INDEX_RADIX = 65_537
 
 export interface TraceRecorderOptions {
   /** See `ProcessDefinition.echoMessageTypes`. */
@@ -56,8 +60,7 @@ export class TraceRecorder {
   /** Records a simulator event and returns its `seq`. */
   record(event: SimulatorEvent, at: Micros, cause: number): number {
     const recorded: RecordedEvent = { seq: ++this.seq, at, process: SIMULATOR_ID, cause, ...event }
-    // A simulator event has no sender or receiver, so both process indexes are -1.
-    this.addToDigest(event, recorded.seq, at, -1, -1, cause)
+    this.addToDigest(event, recorded.seq, at, NO_PROCESS_INDEX, NO_PROCESS_INDEX, cause)
     this.options.onEvent(recorded, this.digest)
     return recorded.seq
   }
@@ -97,8 +100,7 @@ export class TraceRecorder {
     cause: number,
   ): void {
     if (!this.options.digests) return
-    // Packs both process indexes into one integer. The multiplier exceeds any realistic number of processes.
-    const endpointPair = from * 65_537 + to
+    const endpointPair = from * PROCESS_INDEX_RADIX + to
     const header = hashInteger(
       endpointPair,
       hashInteger(cause, hashInteger(at, hashInteger(seq, this.digest))),

@@ -62,13 +62,9 @@ export class Transport {
     // cluster.
     const latency = connections.latencies[channel] ?? this.cacheLatency(channel, sender, receiverIndex)
     const arrival = (this.simulator.now + sampleLatency(latency, sender)) as Micros
-    const delivery = this.createDelivery(
-      sender.id,
-      to,
-      message,
-      connections.send(channel, arrival, true),
-      cause,
-    )
+    const ordered = true
+    const deliveredAt = connections.send(channel, arrival, ordered)
+    const delivery = this.createDelivery(sender.id, to, message, deliveredAt, cause)
     this.recorder.recordMessage(delivery, sender.index, receiverIndex)
     this.queue.add(delivery, receiverIndex)
     return delivery.seq
@@ -171,14 +167,9 @@ export class Transport {
       const sender = this.simulator.slotOf(delivery.from)
       // Undelivered messages are discarded if their sender has stopped. Resets are kept, because the host
       // sends them.
-      if (delivery.type !== 'reset' && (!sender.up || delivery.seq < sender.startSeq)) continue
-      if (
-        isHostReachable(
-          this.simulator,
-          this.slotTable.hostOf(delivery.from),
-          this.slotTable.hostOf(delivery.to),
-        )
-      )
+      const hasSenderStopped = !sender.up || delivery.seq < sender.startSeq
+      if (hasSenderStopped && delivery.type !== 'reset') continue
+      if (isHostReachable(this.simulator, sender.host, this.slotTable.hostOf(delivery.to)))
         this.transmit(this.simulator.mutableSlot(delivery.from), delivery.to, delivery.message, delivery.seq)
       else stillStranded.push(delivery)
     }

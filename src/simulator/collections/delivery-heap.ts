@@ -3,7 +3,8 @@
 // siblings are adjacent.
 import type { Delivery } from '../delivery.ts'
 
-const ARITY = 4
+const ARITY_BITS = 2
+const ARITY = 1 << ARITY_BITS
 const INITIAL_CAPACITY = 1_024
 /**
  * Means that the caller has to look up the receiver's slot index (its position in the process table) by
@@ -57,7 +58,7 @@ export class DeliveryHeap {
     const time = delivery.deliveredAt
     let hole = from
     while (hole > 0) {
-      const parent = (hole - 1) >> 2
+      const parent = (hole - 1) >> ARITY_BITS
       const parentItem = items[parent]
       const parentTime = times[parent] ?? 0
       // A new item nearly always has the highest `seq`, so it comes last among equal times.

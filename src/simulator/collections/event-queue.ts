@@ -83,7 +83,10 @@ export class EventQueue {
   remove(shouldRemove: (delivery: Delivery) => boolean): Delivery[] {
     const removed: Delivery[] = []
     const remaining: Delivery[] = []
-    for (const delivery of this.all()) (shouldRemove(delivery) ? removed : remaining).push(delivery)
+    for (const delivery of this.all()) {
+      if (shouldRemove(delivery)) removed.push(delivery)
+      else remaining.push(delivery)
+    }
     if (removed.length === 0) return removed
     this.heap.items.length = 0
     this.wheel.length = 0
@@ -112,6 +115,7 @@ export class EventQueue {
     while (this.heap.items.length === 0) {
       if (this.wheelEntryCount === 0) {
         if (this.overflow.items.length === 0) return
+        // The wheel is empty, so skip ahead to the slice of the earliest overflow entry.
         this.currentSlice = this.overflow.items.reduce(
           (min, item) => Math.min(min, sliceNumberOf(item)),
           Infinity,

@@ -82,7 +82,8 @@ export function withValue<V extends Keyed>(
   size: number,
   owner: Owner,
 ): HashTable<V> {
-  const next = size < table.chunks.length * CHUNK_SIZE ? mutableTable(table, owner) : growTable(table, owner)
+  const bucketCount = table.chunks.length * CHUNK_SIZE
+  const next = size < bucketCount ? mutableTable(table, owner) : growTable(table, owner)
   const hash = hashString(value.key)
   const chunk = mutableChunk(next, hash, owner)
   const offset = hash & (CHUNK_SIZE - 1)

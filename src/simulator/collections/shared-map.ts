@@ -99,7 +99,8 @@ function materializeTable<V extends Keyed>(version: Version<V>): HashTable<V> {
   current.owner = undefined
   let { table } = current
   if (versionsToUndo.length === 0) return table
-  // Undo the later changes, newest first. The table need not grow, because it has held these values before.
+  // Undo the later changes, newest first. The table has held these values before and need not grow, so
+  // `withValue` is given a size of 0.
   const owner = new Owner()
   for (let i = versionsToUndo.length - 1; i >= 0; i--) {
     const { changedKey, valueBefore } = versionsToUndo[i] ?? version
@@ -189,6 +190,7 @@ const COMPARISON_BUDGETS: readonly { readonly interval: number; readonly maxChun
 
 class SharedMap<V extends Keyed> extends CowMap<V> {
   private current: Version<V>
+  /** The keys of `table` in order. `getSortedTree` brings both up to date on demand. */
   private sortedKeys: { table: HashTable<V>; readonly keys: BTree<string, undefined> } | undefined = undefined
   /** The number of changes since `sortedKeys` was last updated. */
   private unsortedChanges = 0
@@ -286,8 +288,9 @@ class SharedMap<V extends Keyed> extends CowMap<V> {
   /** Advances to a version that is one change ahead. */
   private advanceTo(version: Version<V>): void {
     this.setVersion(version)
-    if (this.sortedKeys !== undefined && ++this.unsortedChanges > version.size / 2 + STALE_CHANGE_ALLOWANCE)
-      this.sortedKeys = undefined
+    if (this.sortedKeys === undefined) return
+    this.unsortedChanges++
+    if (this.unsortedChanges > version.size / 2 + STALE_CHANGE_ALLOWANCE) this.sortedKeys = undefined
   }
 
   private setVersion(version: Version<V>): void {
