@@ -44,6 +44,7 @@ function switchDataDirectory(state: MemberState, dataFileText: string, context: 
   replayLog(state, context)
   const previousKvs = listKeyValues(state.store)
   const revision = state.store.revision + 1
+  // Save the keys of the directory being left, so that switching back to it finds them again.
   const { [file.id]: savedKvs, ...remainingDirectories } = { ...otherDirectories, [dataFileId]: previousKvs }
   const kvs = (savedKvs ?? file.contents?.kvs ?? []).map((kv) =>
     Object.freeze({ ...kv, modRevision: revision }),
@@ -60,9 +61,11 @@ function switchDataDirectory(state: MemberState, dataFileText: string, context: 
 /** Applies the committed log entries. Right after startup, the store only reflects the last snapshot. */
 function replayLog(state: MemberState, context: Context): void {
   const { snapshot, entries, hardState } = state.disk
+  const snapshotIndex = snapshot?.index ?? 0
+  const isReplay = true
   for (const { index, data } of entries)
-    if (data !== null && index > (snapshot?.index ?? 0) && index <= hardState.commit)
-      applyCommand(state, data as Command, true, context)
+    if (data !== null && index > snapshotIndex && index <= hardState.commit)
+      applyCommand(state, data as Command, isReplay, context)
 }
 
 function listKeyValues(store: Store): readonly KeyValue[] {

@@ -25,7 +25,7 @@ export interface Command {
    */
   readonly cause: number
   readonly op: Exclude<EtcdOp, RangeOp | MaintenanceOp> | MemberOp
-  /** The ID of the lease to grant. It is part of the command because all members must use the same ID. */
+  /** The ID that a `lease-grant` assigns. It is part of the command because all members must agree on it. */
   readonly lease: number
 }
 
@@ -160,7 +160,8 @@ export function createMember(
   { disk, isRestart, now }: Pick<StartConditions, 'disk' | 'isRestart' | 'now'>,
 ): MemberState {
   const memberDisk = (disk as MemberDisk | undefined) ?? emptyDisk()
-  if (disk === undefined && isRestart && members.length > 1) memberDisk.joining = now
+  const hasLostDisk = disk === undefined && isRestart
+  if (hasLostDisk && members.length > 1) memberDisk.joining = now
   const store = restoreStore(memberDisk.snapshot)
   return {
     id,
@@ -184,6 +185,7 @@ export function createMember(
     snapshotTicks: new Map(),
     lastReported: {
       role: 'follower',
+      // Differs from every real term, so that the initial state is traced.
       term: -1,
       vote: null,
       leader: null,

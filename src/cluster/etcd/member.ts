@@ -31,7 +31,8 @@ import {
 const SNAPSHOT_TIMEOUT_TICKS = 50
 
 /** etcd's tick: the heartbeat interval. */
-export const TICK = milliseconds(100)
+const TICK_MILLIS = 100
+export const TICK = milliseconds(TICK_MILLIS)
 
 type TimerMessage = { readonly type: 'tick' } | { readonly type: 'flushed' } | { readonly type: 'catch-up' }
 type MemberMessage = EtcdMessage | SimulatorMessage | TimerMessage
@@ -58,7 +59,7 @@ function receive(
     case 'start':
       openDataDirectory(state, context)
       // Randomize the first tick so that members do not tick simultaneously.
-      context.timer(milliseconds(Math.floor(context.random() * 100)), { type: 'tick' })
+      context.timer(milliseconds(Math.floor(context.random() * TICK_MILLIS)), { type: 'tick' })
       return
     case 'tick':
       return onTick(state, context)

@@ -22,7 +22,8 @@ export function tickMembership(state: MemberState, context: Context): void {
     return
   }
   const isOutOfSpace = isOverQuota(state, context) || isDiskFull(context)
-  if (isOutOfSpace === state.store.alarms.includes(state.id) || state.raft.leader === null) return
+  const isAlarmActive = state.store.alarms.includes(state.id)
+  if (isOutOfSpace === isAlarmActive || state.raft.leader === null) return
   // `disk.file` exists only if a quota was configured, in which case an operator must disarm the alarm.
   if (!isOutOfSpace && state.disk.file !== undefined) return
   state.lastMemberOpAt = context.now
@@ -31,6 +32,7 @@ export function tickMembership(state: MemberState, context: Context): void {
 
 const isDiskFull = (context: Context): boolean => context.impairment('disk-full') !== undefined
 
+/** No client waits for the result, so the command's ID and cause are 0. */
 function proposeMemberOp(state: MemberState, op: MemberOp): void {
   propose(state.raft, [deepFreeze<Command>({ member: state.id, id: 0, cause: 0, op, lease: 0 })])
 }

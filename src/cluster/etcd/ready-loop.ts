@@ -23,7 +23,7 @@ const FSYNC_SPREAD_MICROS = 1_000
 const FLUSHED = Object.freeze({ type: 'flushed' })
 const KEEP_CAUSE = Object.freeze({ continues: true })
 /** A new leader extends all leases by this much, to give clients time to reconnect. */
-const LEASE_EXTENSION = micros(1_000_000)
+const LEASE_EXTENSION_MICROS = micros(1_000_000)
 
 /** Processes `Ready` batches until none remain or one is waiting for a disk write. */
 export function processReadyBatches(state: MemberState, context: Context): void {
@@ -95,7 +95,8 @@ function apply(state: MemberState, entry: Entry, context: Context): void {
   if (command !== null && state.trigger !== command.cause) context.cause = command.cause
   if (state.raft.role === 'leader') traceCommit(state, entry, command, context)
   if (command !== null) {
-    applyCommand(state, command, entry.index <= state.replayedUpTo, context)
+    const isReplay = entry.index <= state.replayedUpTo
+    applyCommand(state, command, isReplay, context)
     deliverToWatchers(state, context)
   }
   context.cause = cause
@@ -148,7 +149,7 @@ function findTrigger(state: MemberState, message: RaftMessage): number {
 function onRoleChange(state: MemberState, context: Context): void {
   const isLeader = state.raft.role === 'leader'
   if (isLeader && state.lessor === null)
-    state.lessor = newLessor(state.store.leases, context.now, LEASE_EXTENSION)
+    state.lessor = newLessor(state.store.leases, context.now, LEASE_EXTENSION_MICROS)
   if (!isLeader) state.lessor = null
 }
 

@@ -64,8 +64,10 @@ export function receiveRequest(
 function validateRequest(request: EtcdOp): string | null {
   if (request.op === 'optimistic-put' || request.op === 'range')
     return request.key === '' ? storeErrors.emptyKey : null
-  const result = request.op === 'txn' ? validateTxn(request, 0) : null
-  return result === null || result.ok ? null : result.error
+  if (request.op !== 'txn') return null
+  // The request isn't measured, so a size of 0 skips the size limit.
+  const result = validateTxn(request, 0)
+  return result.ok ? null : result.error
 }
 
 const isReadOnly = ({ success, failure }: TxnOp): boolean => hasOnlyReads(success) && hasOnlyReads(failure)
@@ -76,7 +78,9 @@ function hasOnlyReads(ops: TxnOp['success']): boolean {
 }
 
 /** etcd uses 63-bit IDs. This uses 48 bits, which a JavaScript number represents exactly. */
-const generateLeaseId = (context: Context): number => 1 + Math.floor(context.random() * 0xffffffffffff)
+const MAX_LEASE_ID = 0xffffffffffff
+
+const generateLeaseId = (context: Context): number => 1 + Math.floor(context.random() * MAX_LEASE_ID)
 
 /** Retries writes that could not be proposed because there was no leader. */
 export function retryWrites(state: MemberState, context: Context): void {

@@ -1,6 +1,5 @@
 // Snapshots the store before the log is compacted, every 10,000 entries as in etcd. All members take
-// snapshots at the same log indexes, where their stores are equal, so they share one copy. This saves time,
-// because copying a store has to merge its buffered changes into its sorted key map.
+// snapshots at the same log indexes, where their stores are equal, so they share one copy.
 import { assert } from '../../simulator/assert.ts'
 import type { MemberState } from './member-state.ts'
 import type { Store } from './mvcc/index.ts'
@@ -25,7 +24,8 @@ const storesByEntry = new WeakMap<Entry, Store>()
 export function nextSnapshotIndex({ raft }: MemberState): LogIndex {
   const { applied, snapshot } = raft.log
   const dueIndex = (snapshot?.index ?? 0) + snapshotCount
-  return logIndex(applied < dueIndex ? dueIndex : applied + snapshotCount - (applied % snapshotCount))
+  if (applied < dueIndex) return logIndex(dueIndex)
+  return logIndex(applied + snapshotCount - (applied % snapshotCount))
 }
 
 /** Returns a shared copy of the store as of `entry`. Clone it before modifying it. */

@@ -9,6 +9,7 @@ import {
   addWatcher,
   collectNewEvents,
   removeWatcher,
+  storeErrors,
   syncWatchers,
   syncWatchersMicros,
 } from './mvcc/index.ts'
@@ -109,7 +110,7 @@ function send(state: MemberState, batch: WatchBatch, context: Context): void {
     id: stream.id,
     revision: state.store.revision,
     events,
-    cancelled: batch.kind === 'compacted' ? 'etcdserver: mvcc: required revision has been compacted' : null,
+    cancelled: batch.kind === 'compacted' ? storeErrors.compacted : null,
     compactRevision: batch.kind === 'compacted' ? batch.compactRevision : 0,
   })
   context.send(stream.client, response)

@@ -23,7 +23,7 @@ interface Chunk {
   readonly previous: readonly (KeyValue | null)[]
 }
 
-const chunkLength = 512
+const CHUNK_LENGTH = 512
 
 const emptyChanges = (): Changes => ({ kvs: [], previous: [] })
 
@@ -42,7 +42,7 @@ export function recordChange(history: History, kv: KeyValue, previous: KeyValue 
   const { open } = history
   open.kvs.push(kv)
   open.previous.push(previous)
-  if (open.kvs.length < chunkLength) return
+  if (open.kvs.length < CHUNK_LENGTH) return
   history.sealed = Object.freeze([...history.sealed, sealChunk(open, kv.modRevision)])
   history.open = emptyChanges()
 }
@@ -114,8 +114,9 @@ type ChangeVisitor = (kv: KeyValue, previous: KeyValue | null) => boolean
 export function forEachChangeFrom(history: History, from: number, visit: ChangeVisitor): void {
   const { sealed, open } = history
   const newest = sealed[sealed.length - 1]
-  const first =
-    newest === undefined || newest.lastRevision < from ? sealed.length : findFirstChunk(sealed, from)
+  const startsInOpenChunk = newest === undefined || newest.lastRevision < from
+  const first = startsInOpenChunk ? sealed.length : findFirstChunk(sealed, from)
+  // The index `sealed.length` selects the open chunk.
   for (let i = first; i <= sealed.length; i++) if (!visitChunk(sealed[i] ?? open, from, visit)) return
 }
 

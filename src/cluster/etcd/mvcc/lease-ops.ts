@@ -6,14 +6,14 @@ import { minLeaseTTLSeconds } from './lessor.ts'
 import type { Store } from './store.ts'
 import { beginWrite, deleteRange, endWrite } from './store.ts'
 
-const maxLeaseTTLSeconds = 9_000_000_000
+const MAX_LEASE_TTL_SECONDS = 9_000_000_000
 
 /**
  * Returns the granted TTL in seconds. The proposer chooses the `lease` ID, because all members must use the
  * same one.
  */
 export function grantLease(store: Store, lease: number, ttlSeconds: number): Result<number> {
-  if (ttlSeconds > maxLeaseTTLSeconds) return failure('leaseTTLTooLarge')
+  if (ttlSeconds > MAX_LEASE_TTL_SECONDS) return failure('leaseTTLTooLarge')
   if (hasLease(store.leases, lease)) return failure('leaseExists')
   const grantedTTLSeconds = Math.max(ttlSeconds, minLeaseTTLSeconds)
   store.leases.ttls.set(leaseKey(lease), grantedTTLSeconds)

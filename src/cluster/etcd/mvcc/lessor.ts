@@ -16,19 +16,23 @@ export interface Lessor {
 }
 
 /** etcd revokes at most 1000 leases per second and checks every 500 ms. */
-const revokesPerCheck = 500
-const retryMicros = seconds(3)
+const MAX_REVOKES_PER_CHECK = 500
+const REVOKE_RETRY_MICROS = seconds(3)
 
 /** A lease shorter than 1.5 election timeouts could expire during a leader election. */
 export const minLeaseTTLSeconds = 2
 
-const never = micros(Number.MAX_SAFE_INTEGER)
+const NO_DEADLINE = micros(Number.MAX_SAFE_INTEGER)
 
 /**
  * Call this on becoming leader. `extend` (one election timeout) gives clients time to find the new leader.
  */
 export function newLessor(leases: Leases, now: Micros, extend: Micros): Lessor {
-  const lessor: Lessor = { deadlines: cowMap<Micros>(), retries: cowMap<Micros>(), earliestDeadline: never }
+  const lessor: Lessor = {
+    deadlines: cowMap<Micros>(),
+    retries: cowMap<Micros>(),
+    earliestDeadline: NO_DEADLINE,
+  }
   leases.ttls.forEachPair((key, ttlSeconds) => setDeadline(lessor, key, now + extend, ttlSeconds))
   return lessor
 }
@@ -65,13 +69,13 @@ export function forgetLease(lessor: Lessor, lease: number): void {
 export function expiredLeases(lessor: Lessor, now: Micros): number[] {
   if (now < lessor.earliestDeadline) return []
   const expiredKeys: string[] = []
-  let earliestDeadline = never
+  let earliestDeadline = NO_DEADLINE
   lessor.deadlines.forEachPair((key, deadline) => {
-    const next = lessor.retries.get(key) ?? deadline
-    if (next <= now && expiredKeys.length < revokesPerCheck) expiredKeys.push(key)
-    else if (next < earliestDeadline) earliestDeadline = next
+    const dueAt = lessor.retries.get(key) ?? deadline
+    if (dueAt <= now && expiredKeys.length < MAX_REVOKES_PER_CHECK) expiredKeys.push(key)
+    else if (dueAt < earliestDeadline) earliestDeadline = dueAt
   })
-  const retryAt = micros(now + retryMicros)
+  const retryAt = micros(now + REVOKE_RETRY_MICROS)
   for (const key of expiredKeys) lessor.retries.set(key, retryAt)
   lessor.earliestDeadline = expiredKeys.length > 0 && retryAt < earliestDeadline ? retryAt : earliestDeadline
   return expiredKeys.map(parseLeaseKey)

@@ -39,12 +39,14 @@ function rangeLive(store: Store, query: RangeQuery): RangeResult {
   return buildResult(kvs, count, query)
 }
 
+/** Merges two sorted lists: the keys that are unchanged since `revision`, and the others' past values. */
 function rangeAtRevision(store: Store, query: RangeQuery, revision: number): RangeResult {
   const pastValues = collectPastValues(store, query, revision)
   const changedKeys = [...pastValues.keys()].sort((a, b) => (a < b ? -1 : 1))
   const maxResults = getMaxResults(query)
   const kvs: KeyValue[] = []
   let next = 0
+  /** Appends the past values of the changed keys through `key`, or of all remaining ones if it is null. */
   const takeChangedUpTo = (key: string | null): void => {
     for (; next < changedKeys.length; next++) {
       const changedKey = changedKeys[next]
@@ -60,7 +62,11 @@ function rangeAtRevision(store: Store, query: RangeQuery, revision: number): Ran
   })
   takeChangedUpTo(null)
   let count = countLive(store, query)
-  for (const [key, kv] of pastValues) count += (kv === null ? 0 : 1) - (store.live.has(key) ? 1 : 0)
+  // Count each changed key as of `revision` instead of now.
+  for (const [key, pastValue] of pastValues) {
+    if (store.live.has(key)) count--
+    if (pastValue !== null) count++
+  }
   return buildResult(kvs, count, query)
 }
 

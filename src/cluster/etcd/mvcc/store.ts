@@ -200,7 +200,8 @@ function internKeyValue(
 
 /** Compares two versions of one key. Values are compared by identity. */
 export function isSameKeyValue(a: KeyValue | null, b: KeyValue | null): boolean {
-  if (a === b || a === null || b === null) return a === b
+  if (a === b) return true
+  if (a === null || b === null) return false
   return (
     a.value === b.value &&
     a.modRevision === b.modRevision &&
@@ -221,7 +222,7 @@ export function deleteRange(write: WriteTxn, range: KeyRange): KeyValue[] {
   for (const previous of deleted) {
     const { key } = previous
     store.live.delete(key)
-    const kv = Object.freeze({
+    const tombstone = Object.freeze({
       key,
       value: null,
       createRevision: 0,
@@ -229,7 +230,7 @@ export function deleteRange(write: WriteTxn, range: KeyRange): KeyValue[] {
       version: 0,
       lease: 0,
     })
-    recordChange(store.history, kv, previous)
+    recordChange(store.history, tombstone, previous)
   }
   return deleted
 }

@@ -1,6 +1,6 @@
-// The watchers of a member, and the events that each should get. Models mvcc's watchable store: synced watchers get each
-// change as it happens, unsynced ones first catch up from the history. Each member has its own watchers; they aren't
-// replicated. Leaves out filters and fragments, which Kubernetes doesn't use.
+// The watchers of a member, and the events that each should get. Models mvcc's watchable store: synced
+// watchers get each change as it happens, and unsynced ones first catch up from the history. Watchers aren't
+// replicated. Omits filters and fragments, which Kubernetes doesn't use.
 import type { EtcdEvent, KeyValue } from '../messages.ts'
 import { eventsSince, forEachChangeFrom, newestEvent, onlyChangeAfter, toWatchEvent } from './history.ts'
 import type { KeyRange } from './key-range.ts'
@@ -59,8 +59,8 @@ export type WatchBatch =
 
 /** etcd syncs lagging watchers every 100 ms, at most 512 watchers and 1000 revisions at a time. */
 export const syncWatchersMicros = 100_000
-const watchersPerSync = 512
-const revisionsPerBatch = 1000
+const MAX_WATCHERS_PER_SYNC = 512
+const MAX_REVISIONS_PER_BATCH = 1000
 /**
  * The size limit of the `byDirectory` cache, which gains an entry for each combination of namespace and
  * resource.
@@ -173,12 +173,8 @@ function findWatchers(hub: WatchHub, kv: KeyValue): readonly Watcher[] {
   const prefixWatcherIds = findPrefixWatchers(hub, key)
   const matches = appendMatchingWatchers(hub, prefixWatcherIds, kv, NO_WATCHERS)
   if (hub.singleKeyCount === 0 && hub.unindexed.length === 0 && !key.endsWith('/')) return matches
-  return appendMatchingWatchers(
-    hub,
-    hub.unindexed,
-    kv,
-    appendMatchingWatchers(hub, hub.byStart.get(key) ?? NO_IDS, kv, matches),
-  )
+  const indexedMatches = appendMatchingWatchers(hub, hub.byStart.get(key) ?? NO_IDS, kv, matches)
+  return appendMatchingWatchers(hub, hub.unindexed, kv, indexedMatches)
 }
 
 /** Returns `matches` plus the watchers among `ids` that should receive this change. */
@@ -203,12 +199,13 @@ function findPrefixWatchers(hub: WatchHub, key: string): readonly string[] {
   // itself.
   if (key === '/') return NO_IDS
   const { recentDirectories } = hub
-  const length = key.lastIndexOf('/', key.length - 2) + 1
+  // Skip the last character, so that a key that ends with '/' belongs to its parent directory.
+  const directoryLength = key.lastIndexOf('/', key.length - 2) + 1
   for (let i = 0; i < recentDirectories.length; i++) {
     const cached = recentDirectories[i]
-    if (cached?.directory.length === length && key.startsWith(cached.directory)) return cached.ids
+    if (cached?.directory.length === directoryLength && key.startsWith(cached.directory)) return cached.ids
   }
-  const directory = key.slice(0, length)
+  const directory = key.slice(0, directoryLength)
   const ids = findDirectoryWatchers(hub, directory)
   if (recentDirectories.length === MAX_RECENT_DIRECTORIES) recentDirectories.shift()
   recentDirectories.push({ directory, ids })
@@ -236,7 +233,7 @@ function findDirectoryWatchers(hub: WatchHub, directory: string): readonly strin
  */
 export function syncWatchers(hub: WatchHub, store: Store): WatchBatch[] {
   const batches: WatchBatch[] = []
-  const idsToSync = hub.unsynced.splice(0, watchersPerSync)
+  const idsToSync = hub.unsynced.splice(0, MAX_WATCHERS_PER_SYNC)
   for (const id of idsToSync) {
     const watcher = hub.watchers.get(id)
     if (watcher === undefined) continue
@@ -261,18 +258,18 @@ function readPastEvents(
   watcher: Watcher,
 ): { events: EtcdEvent[]; more: boolean } {
   const events: EtcdEvent[] = []
-  let revisions = 0
-  let last = 0
+  let revisionCount = 0
+  let lastRevision = 0
   let more = false
   forEachChangeFrom(store.history, watcher.nextRevision, (kv, previous) => {
     const revision = kv.modRevision
     if (revision > hub.revision) return false
     if (!inRange(kv.key, watcher)) return true
-    if (revision !== last) {
-      more = revisions === revisionsPerBatch
+    if (revision !== lastRevision) {
+      more = revisionCount === MAX_REVISIONS_PER_BATCH
       if (more) return false
-      revisions++
-      last = revision
+      revisionCount++
+      lastRevision = revision
     }
     events.push(toWatchEvent(kv, previous))
     return true

@@ -8,7 +8,9 @@ export function describeEntry({ term, index, data }: Entry): string {
 
 export function describeMessage(m: RaftMessage): string {
   const details = describeDetails(m)
-  return `${m.from}->${m.to} ${m.type}${m.term === 0 ? '' : ` term=${m.term}`}${details === '' ? '' : ` ${details}`}`
+  const term = m.term === 0 ? '' : ` term=${m.term}`
+  const header = `${m.from}->${m.to} ${m.type}${term}`
+  return details === '' ? header : `${header} ${details}`
 }
 
 function describeDetails(m: RaftMessage): string {

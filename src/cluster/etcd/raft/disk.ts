@@ -68,8 +68,8 @@ export function writeDisk(disk: RaftDisk, { hardState, entries, snapshot }: Disk
 export function writeDiskSnapshot(disk: RaftDisk, snapshot: Snapshot, compactTo: LogIndex): void {
   assert(compactTo <= snapshot.index, 'compaction needs a snapshot that covers it')
   disk.snapshot = snapshot
-  const last = disk.entries[compactTo - disk.offset - 1]
   if (compactTo <= disk.offset) return
+  const last = disk.entries[compactTo - disk.offset - 1]
   assert(last !== undefined, `entry ${compactTo} is not on disk`)
   disk.entries.splice(0, compactTo - disk.offset)
   disk.offset = compactTo

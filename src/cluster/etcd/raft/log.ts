@@ -13,7 +13,10 @@ export interface RaftLog {
   offsetTerm: Term
   /** `entries[i]` has the log index `offset + i + 1`. Terms never decrease. */
   entries: Entry[]
-  /** The highest entry known to be committed. It never decreases or passes the last entry, and no entry up to it is replaced. */
+  /**
+   * The highest index known to be committed. It never decreases or exceeds the last index, and no entry up to
+   * it is replaced.
+   */
   committed: LogIndex
   /** The highest index that the application has applied. It never decreases or exceeds `committed`. */
   applied: LogIndex
@@ -83,9 +86,8 @@ export function entriesBetween(log: RaftLog, from: LogIndex, to: LogIndex, limit
   if (from <= log.offset || to > lastIndex(log)) assert(false, `entries ${from}..${to} are not in the log`)
   const start = from - log.offset - 1
   const first = log.entries[start]
-  return from === to && first !== undefined
-    ? [first]
-    : log.entries.slice(start, Math.min(to - log.offset, start + limit))
+  if (from === to && first !== undefined) return [first]
+  return log.entries.slice(start, Math.min(to - log.offset, start + limit))
 }
 
 /** Appends an entry created by the leader. Its index must directly follow the last one. */

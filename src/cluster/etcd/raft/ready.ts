@@ -89,10 +89,9 @@ export function ready(r: Raft): Ready | null {
       ? entriesBetween(log, logIndex(log.applied + 1), log.committed, Infinity)
       : EMPTY
   const previous = r.prevHardState
-  const mustSync =
-    entries.length > 0 ||
-    snapshot !== null ||
-    (hardState !== null && (hardState.term !== previous.term || hardState.vote !== previous.vote))
+  const hasNewTermOrVote =
+    hardState !== null && (hardState.term !== previous.term || hardState.vote !== previous.vote)
+  const mustSync = entries.length > 0 || snapshot !== null || hasNewTermOrVote
   const result: Ready = {
     softState,
     hardState,

@@ -68,7 +68,8 @@ export function sendPendingAppends(r: Raft): void {
     const sendIfEmpty = pr.pendingAppend === 'anything'
     pr.pendingAppend = 'nothing'
     // The missing entries may need several appends.
-    if (maybeSendAppend(r, id, sendIfEmpty)) while (maybeSendAppend(r, id, false));
+    let wasSent = maybeSendAppend(r, id, sendIfEmpty)
+    while (wasSent) wasSent = maybeSendAppend(r, id, false)
   }
 }
 
@@ -133,6 +134,7 @@ function maybeCommit(r: Raft): boolean {
 
 /** Handles an append on a follower. */
 export function handleAppend(r: Raft, m: MsgApp): void {
+  // Committed entries always match the leader's, so an append that starts among them needs no comparison.
   const matchIndex =
     m.index < r.log.committed ? r.log.committed : maybeAppend(r.log, m.index, m.logTerm, m.entries, m.commit)
   if (matchIndex !== undefined) {
@@ -168,8 +170,10 @@ export function handleAppendResponse(r: Raft, m: MsgAppResp): void {
 /** Records that a member has persisted all entries up to `index`. */
 export function handleAccepted(r: Raft, from: MemberId, index: LogIndex): void {
   const pr = progressOf(r, from)
+  const hasAdvanced = maybeUpdate(pr, index)
   // An acknowledgement without new entries still shows that a probed member's log matches again.
-  if (!maybeUpdate(pr, index) && !(pr.match === index && pr.state === 'probe')) return
+  const confirmsProbe = pr.match === index && pr.state === 'probe'
+  if (!hasAdvanced && !confirmsProbe) return
   switch (pr.state) {
     case 'probe':
       becomeReplicate(pr)
