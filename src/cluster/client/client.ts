@@ -292,6 +292,7 @@ export class Client<S> {
     if (verb === 'list') {
       const { cause } = context
       const complete = handleListResponse(reflector, spec, client, response, context, (change) => {
+        // The previous call to `onChange` may have changed the cause.
         context.cause = cause
         this.delegate.onChange(state, change, context)
       })
@@ -340,12 +341,8 @@ export class Client<S> {
   ): boolean {
     const client = this.delegate.state(state)
     if (peer !== client.server) return false
-    this.handleFailures(
-      state,
-      failInFlightRequests(client, lastSentSeq, context.now),
-      context,
-      silent === true ? 'silent' : 'closed',
-    )
+    const failures = failInFlightRequests(client, lastSentSeq, context.now)
+    this.handleFailures(state, failures, context, silent === true ? 'silent' : 'closed')
     return true
   }
 

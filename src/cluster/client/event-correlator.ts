@@ -102,6 +102,7 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
   const firstTimestamp = duplicate?.firstTimestamp ?? event.firstTimestamp ?? ''
   const previousFullAt = findBucketFullTime(history, type)
   const fullAt = Math.max(previousFullAt, now)
+  // Each Event postpones `fullAt` by one refill interval, so the time until then measures the tokens in use.
   const isSpam = fullAt - now > (SPAM_BURST - 1) * SPAM_REFILL_MICROS
   const earlier =
     duplicate === null ? evictOldest(history, MAX_RECENT_EVENTS - 1) : removeEvent(history, duplicate)

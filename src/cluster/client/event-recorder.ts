@@ -83,6 +83,7 @@ const POST_TASK = 'events/post'
 const QUEUE_LIMIT = 1000
 const MAX_ATTEMPTS = 12
 const RETRY_MICROS = 10_000_000
+const NANOS_PER_MICRO = 1000
 
 export function createEventRecorderState(component: string, host: string): EventRecorderState {
   return { component, host, queues: {}, sequence: 0 }
@@ -171,6 +172,7 @@ export const eventRecorderTasks = {
   ): Task<void> {
     let response = firstResult ?? (yield* perform<ApiResult<unknown>>(buildEventRequest(action, event)))
     for (let attempt = 1; ; attempt++) {
+      // An Event that has expired or was deleted can't be patched, so it is created again.
       const isMissing = action === 'count' && failedWith(response, 'NotFound')
       const result = isMissing ? yield* api.create(EVENTS, event) : response
       // Retry only transport errors, because the server may be restarting. A rejected Event would be rejected
@@ -200,7 +202,7 @@ function makeEvent(
   now: number,
 ): EventObject {
   const involvedObject = toObjectReference(draft.object)
-  recorder.sequence = (recorder.sequence + 1) % 1000
+  recorder.sequence = (recorder.sequence + 1) % NANOS_PER_MICRO
   const time = formatTime(now)
   return {
     apiVersion: 'v1',
@@ -233,9 +235,9 @@ const LOW_PART_RADIX = 0x1000000
 function generateEventName(name: string, now: number, nanoseconds: number): string {
   const micros = VIRTUAL_EPOCH_SECONDS * 1_000_000 + now
   const high = Math.floor(micros / LOW_PART_RADIX)
-  const low = (micros - high * LOW_PART_RADIX) * 1000 + nanoseconds
+  const low = (micros - high * LOW_PART_RADIX) * NANOS_PER_MICRO + nanoseconds
   const carry = Math.floor(low / LOW_PART_RADIX)
-  return [name, '.', hex(high * 1000 + carry), hex24(low - carry * LOW_PART_RADIX)].join('')
+  return [name, '.', hex(high * NANOS_PER_MICRO + carry), hex24(low - carry * LOW_PART_RADIX)].join('')
 }
 
 function toObjectReference(object: KubeObject | ObjectReference): ObjectReference {

@@ -60,6 +60,7 @@ const RELEASE_TASK = 'leader-election/release'
  */
 export function createHolderIdentity(host: string, nonce: string): string {
   const digits = hashText(`${host} ${nonce}`, 4)
+  // Inserts the dashes of a UUID, and sets its version digit (4) and variant digit (a).
   return `${host}_${digits.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-4$3-a$4-')}`
 }
 

@@ -16,6 +16,10 @@ export type Waiter = Token | ReflectorWaiter
 
 export const isReflectorWaiter = (waiter: Waiter): waiter is ReflectorWaiter => 'verb' in waiter
 
+/** The `seq` of a request that is waiting to be sent. */
+export const NOT_SENT = 0
+export const NO_DEADLINE = 0
+
 /**
  * A class instead of an object literal, to avoid V8's pretenuring (see `DeliveryRecord`). It is mutated in
  * place, because most requests to a busy server are sent several times.
@@ -24,13 +28,13 @@ export class PendingRequest {
   readonly id: number
   readonly waiter: Waiter
   /**
-   * The sequence number of the sent message, or 0 while the request is delayed by the rate limit or by
-   * Retry-After.
+   * The sequence number of the sent message, or `NOT_SENT` while the request is delayed by the rate limit or
+   * by Retry-After.
    */
   seq: number
   /**
-   * The time at which the request times out, or 0 for an established watch or a request that is waiting to be
-   * retried.
+   * The time at which the request times out, or `NO_DEADLINE` for an established watch or a request that is
+   * waiting to be retried.
    */
   deadline: number
   attempt = 1
@@ -137,17 +141,17 @@ export function takePending(
 
 /** Returns true if any pending request has been sent. */
 export function hasInFlightRequests({ newest, older, olderCount }: PendingRequestList): boolean {
-  if (newest !== null && newest.seq !== 0) return true
-  for (let i = 0; i < olderCount; i++) if ((older[i]?.seq ?? 0) !== 0) return true
+  if (newest !== null && newest.seq !== NOT_SENT) return true
+  for (let i = 0; i < olderCount; i++) if ((older[i]?.seq ?? NOT_SENT) !== NOT_SENT) return true
   return false
 }
 
-/** Returns 0 if no request has a deadline. */
+/** Returns `NO_DEADLINE` if no request has a deadline. */
 export function earliestDeadline({ newest, older, olderCount }: PendingRequestList): number {
-  let earliest = newest?.deadline ?? 0
+  let earliest = newest?.deadline ?? NO_DEADLINE
   for (let i = 0; i < olderCount; i++) {
-    const deadline = older[i]?.deadline ?? 0
-    if (deadline !== 0 && (earliest === 0 || deadline < earliest)) earliest = deadline
+    const deadline = older[i]?.deadline ?? NO_DEADLINE
+    if (deadline !== NO_DEADLINE && (earliest === NO_DEADLINE || deadline < earliest)) earliest = deadline
   }
   return earliest
 }

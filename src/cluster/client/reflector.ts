@@ -221,7 +221,7 @@ function handleListError(
   context: Context,
 ): void {
   const status = statusOf(response)
-  if (isExpired(status) || isTooLarge(status)) {
+  if (isExpired(status) || isResourceVersionTooLarge(status)) {
     // Relist immediately at the latest version. Otherwise the reflector would request the unavailable version
     // forever.
     state.versionUnavailable = true
@@ -239,7 +239,8 @@ export function handleWatchRejected(
   response: HttpResponse,
   context: Context,
 ): void {
-  backOff(state, spec, response.status === 429 ? 'watch' : 'list', context)
+  const isThrottled = response.status === 429
+  backOff(state, spec, isThrottled ? 'watch' : 'list', context)
 }
 
 /**
@@ -356,7 +357,7 @@ function isExpired(status: Status | null): boolean {
   return status !== null && (status.code === 410 || status.reason === 'Expired' || status.reason === 'Gone')
 }
 
-function isTooLarge(status: Status | null): boolean {
+function isResourceVersionTooLarge(status: Status | null): boolean {
   const causes = status?.details?.causes ?? []
   return causes.some((cause) => cause.message === 'Too large resource version')
 }

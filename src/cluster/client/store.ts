@@ -24,6 +24,7 @@ export interface Store {
 }
 
 const SEPARATOR = '\u0000'
+/** The next character, which makes `value + AFTER_SEPARATOR` the exclusive end of a value's entries. */
 const AFTER_SEPARATOR = '\u0001'
 const NO_INDEXES: Indexes = Object.freeze({})
 const NO_OBJECTS: readonly KubeObject[] = Object.freeze([])

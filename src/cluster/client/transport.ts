@@ -18,6 +18,8 @@ import {
   hasInFlightRequests,
   hasNoPendingRequests,
   isReflectorWaiter,
+  NO_DEADLINE,
+  NOT_SENT,
   PendingRequest,
   removePending,
   takePending,
@@ -137,7 +139,7 @@ export function sendRequest(
   const message: RequestMessage = Object.freeze({ type: 'request', id, user, request })
   const delayMicros = reserveToken(state, identity, context.now)
   const deadline = context.now + delayMicros + timeoutMicros
-  const seq = delayMicros === 0 ? writeRequest(state, message, context) : 0
+  const seq = delayMicros === 0 ? writeRequest(state, message, context) : NOT_SENT
   addPending(state, new PendingRequest(waiter, message, seq, deadline, timeoutMicros))
   if (delayMicros > 0) scheduleSend(id, delayMicros, context)
   scheduleSweep(state, deadline, context)
@@ -162,7 +164,9 @@ function reserveToken(state: TransportState, identity: Identity | undefined, now
   const fullAt = Math.max(previousFullAt, now)
   if (identity === undefined) state.fullAt = fullAt + interval
   else state.fullAtByUserAgent.set(identity.userAgent, fullAt + interval)
-  return Math.max(0, fullAt - now - (burst * rateLimitFactors.burst - 1) * interval)
+  // The bucket gains a token per interval, so it has its first one `capacity - 1` intervals before `fullAt`.
+  const capacity = burst * rateLimitFactors.burst
+  return Math.max(0, fullAt - now - (capacity - 1) * interval)
 }
 
 /**
@@ -171,9 +175,9 @@ function reserveToken(state: TransportState, identity: Identity | undefined, now
  */
 export function transmit(state: TransportState, id: number, context: Context): void {
   const pending = findPending(state, id)
-  if (pending === null || pending.seq !== 0) return
+  if (pending === null || pending.seq !== NOT_SENT) return
   pending.seq = writeRequest(state, pending.message, context)
-  if (pending.deadline !== 0) return
+  if (pending.deadline !== NO_DEADLINE) return
   pending.deadline = context.now + pending.timeoutMicros
   scheduleSweep(state, pending.deadline, context)
 }
@@ -181,6 +185,7 @@ export function transmit(state: TransportState, id: number, context: Context): v
 /** Writes a request to the connection and returns its `seq`. */
 function writeRequest(state: TransportState, message: RequestMessage, context: Context): number {
   if (typeof state.address === 'object' && state.address.servers.length === 0) {
+    // No server exists to refuse the connection, so the client sends itself the reset.
     const reset: SimulatorMessage = { type: 'reset', peer: state.server, upTo: Number.MAX_SAFE_INTEGER }
     return context.timer(CONNECTION_REFUSED_DELAY, reset, { continues: true })
   }
@@ -202,7 +207,7 @@ export function ensureConnected(state: TransportState, context: Context): Proces
 export function cancelRequest(state: TransportState, id: number, context: Context): void {
   const pending = forgetRequest(state, id)
   const message: CancelMessage = { type: 'cancel', id }
-  if (pending !== null && pending.seq !== 0) context.send(state.server, message)
+  if (pending !== null && pending.seq !== NOT_SENT) context.send(state.server, message)
 }
 
 /** Removes a pending request without notifying the server. Returns null if it is not pending. */
@@ -222,21 +227,23 @@ export function receiveResponse(
   if (pending === null) return null
   state.connected = true
   const { status } = response
-  const delay = status < 429 ? null : retryDelay(pending, response)
+  const delay = retryDelay(pending, response)
   if (delay !== null) {
-    pending.seq = 0
+    pending.seq = NOT_SENT
     pending.attempt++
-    pending.deadline = 0
+    pending.deadline = NO_DEADLINE
     scheduleSend(id, delay, context)
     return null
   }
   const { waiter } = pending
   // An established watch stays pending, without a deadline, so that its events can be routed.
-  if (status === 200 && isReflectorWaiter(waiter) && waiter.verb === 'watch') pending.deadline = 0
+  const isEstablishedWatch = status === 200 && isReflectorWaiter(waiter) && waiter.verb === 'watch'
+  if (isEstablishedWatch) pending.deadline = NO_DEADLINE
   else removePending(state, pending)
   return waiter
 }
 
+/** Returns the response's Retry-After in microseconds, or null if the request must not be retried. */
 function retryDelay(pending: PendingRequest, response: HttpResponse): number | null {
   if (response.status !== 429 && response.status < 500) return null
   const header = response.headers['retry-after']
@@ -258,7 +265,7 @@ export function failInFlightRequests(
     now - state.dialedAt > DIAL_TIMEOUT_THRESHOLD_MICROS ? 'DialTimeout' : 'ConnectionRefused'
   const reason = state.connected ? 'ConnectionReset' : dialFailureReason
   state.connected = false
-  const failures = failRequests(state, reason, (pending) => pending.seq !== 0 && pending.seq <= lastSentSeq)
+  const failures = failRequests(state, reason, ({ seq }) => seq !== NOT_SENT && seq <= lastSentSeq)
   // Later requests are on a newer connection to the same server.
   state.dialed = hasInFlightRequests(state)
   return failures
@@ -273,16 +280,17 @@ export function expireRequests(state: TransportState, context: Context): readonl
   if (state.sweepAt === 0 || context.now < state.sweepAt) return NO_FAILURES
   state.sweepAt = 0
   const earliest = earliestDeadline(state)
-  if (earliest === 0) return NO_FAILURES
+  if (earliest === NO_DEADLINE) return NO_FAILURES
   if (earliest > context.now) {
     scheduleSweep(state, earliest, context)
     return NO_FAILURES
   }
-  const isTimedOut = ({ deadline }: PendingRequest): boolean => deadline !== 0 && deadline <= context.now
+  const isTimedOut = ({ deadline }: PendingRequest): boolean =>
+    deadline !== NO_DEADLINE && deadline <= context.now
   const failures = failRequests(state, 'ClientTimeout', isTimedOut)
   for (const { id } of failures) context.send(state.server, { type: 'cancel', id } as CancelMessage)
   const next = earliestDeadline(state)
-  if (next !== 0) scheduleSweep(state, next, context)
+  if (next !== NO_DEADLINE) scheduleSweep(state, next, context)
   return failures
 }
 
@@ -313,11 +321,14 @@ function buildTransportFailure(
 ): FailureStatus {
   const verb = request.method.charAt(0) + request.method.slice(1).toLowerCase()
   const address = /:\d+$/.test(server) ? server : `${server}:6443`
+  const timeoutError = connected
+    ? 'context deadline exceeded'
+    : 'net/http: request canceled while waiting for connection'
   const errorMessages: Readonly<Record<TransportReason, string>> = {
     ConnectionRefused: `dial tcp ${address}: connect: connection refused`,
     ConnectionReset: 'http2: client connection lost',
     DialTimeout: `dial tcp ${address}: i/o timeout`,
-    ClientTimeout: `${connected ? 'context deadline exceeded' : 'net/http: request canceled while waiting for connection'} (Client.Timeout exceeded while awaiting headers)`,
+    ClientTimeout: `${timeoutError} (Client.Timeout exceeded while awaiting headers)`,
   }
   const message = `${verb} "https://${address}${request.path}": ${errorMessages[reason]}`
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code: 0 }
