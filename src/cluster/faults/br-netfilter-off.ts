@@ -19,6 +19,8 @@ export const brNetfilterOff: Fault = {
       done: { en: 'turned on br_netfilter on …', 'zh-CN': '打开了 … 的 br_netfilter' },
     },
   },
+  // The simulated containerd holds the node's kernel settings (see `syncBridgeImpairment`). It needs the
+  // signal because it writes the sysctl only when the fault starts or ends.
   plan: (target, _parameters, inventory) =>
     withImpairmentSignals(planHostImpairment(inventory, target, ['containerd'], 'br-netfilter-off')),
 }

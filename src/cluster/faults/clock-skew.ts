@@ -1,7 +1,7 @@
 // Skews a host's wall clock. This only affects timestamps, because durations use a monotonic clock.
 import type { Fault } from './shared/fault.ts'
 import { integerParameter } from './shared/fault.ts'
-import { planHostImpairment } from './shared/impairments.ts'
+import { ALL_PROCESS_KINDS, planHostImpairment } from './shared/impairments.ts'
 
 export const clockSkew: Fault = {
   name: 'clock-skew',
@@ -34,7 +34,7 @@ export const clockSkew: Fault = {
     planHostImpairment(
       inventory,
       target,
-      [],
+      ALL_PROCESS_KINDS,
       'clock-skew',
       integerParameter(clockSkew, parameters, 'seconds') * 1_000_000,
     ),

@@ -2,6 +2,9 @@
 import type { Fault } from './shared/fault.ts'
 import { planContainerExit, resolvePodTarget } from './shared/pods.ts'
 
+/** 128 plus the number of SIGKILL. */
+const SIGKILL_EXIT_CODE = 137
+
 export const containerOom: Fault = {
   name: 'container-oom',
   targets: ['pod'],
@@ -17,6 +20,6 @@ export const containerOom: Fault = {
   plan(target, _parameters, inventory) {
     const lookup = resolvePodTarget(inventory, target)
     if (!lookup.ok) return lookup
-    return planContainerExit(lookup, 137, 'OOMKilled')
+    return planContainerExit(lookup, SIGKILL_EXIT_CODE, 'OOMKilled')
   },
 }

@@ -33,7 +33,8 @@ export const diskLost: Fault = {
     const remainingDisks = members.filter(
       ({ id }) => id !== target && inventory.hasLostDisk?.(id) !== true,
     ).length
-    if (remainingDisks < Math.floor(members.length / 2) + 1)
+    const quorum = Math.floor(members.length / 2) + 1
+    if (remainingDisks < quorum)
       return rejectFault(
         'without this disk, etcd would lose quorum and could lose committed data',
         '再失去这块磁盘，etcd 就会失去多数派，已提交的数据可能丢失',

@@ -31,6 +31,7 @@ export const probeFailing: Fault = {
     const lookup = resolvePodTarget(inventory, target)
     if (!lookup.ok) return lookup
     const probe = stringParameter(probeFailing, parameters, 'probe')
+    // If the Pod's probes are unknown, assume that it has the requested one.
     const { probes = [probe] } = lookup.pod
     if (probes.length === 0 || (probe !== 'any' && !probes.includes(probe))) {
       const kind = probe === 'any' ? 'probe' : `${probe} probe`

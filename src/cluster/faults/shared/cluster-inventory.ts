@@ -45,7 +45,7 @@ function groupNodesByZone(simulator: Simulator): ReadonlyMap<string, readonly st
 /** Returns true if the etcd member has no disk, or is still rejoining (`joining`) after losing it. */
 function hasLostDisk({ state, disk }: Slot): boolean {
   const currentDisk = state === undefined ? disk : (state as MemberState).disk
-  return (currentDisk as RaftDisk | undefined)?.joining !== undefined || currentDisk === undefined
+  return currentDisk === undefined || (currentDisk as RaftDisk).joining !== undefined
 }
 
 /** Omits `probes` if the kubelet is down or does not know the Pod. */

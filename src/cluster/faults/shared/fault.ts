@@ -186,7 +186,8 @@ export function checkParameters(fault: Fault, input: FaultParameters): string | 
     const schema = Object.hasOwn(fault.parameters, name) ? fault.parameters[name] : undefined
     if (schema === undefined) {
       const validNames = Object.keys(fault.parameters)
-      return `${fault.name} has no parameter "${name}"${validNames.length > 0 ? `; it has ${validNames.join(', ')}` : ''}`
+      const hint = validNames.length > 0 ? `; it has ${validNames.join(', ')}` : ''
+      return `${fault.name} has no parameter "${name}"${hint}`
     }
     const error = checkValue(schema, input[name])
     if (error !== undefined) return `parameter "${name}" of ${fault.name}: ${error}`

@@ -19,9 +19,11 @@ export function planImpairment(
   }
 }
 
+export const ALL_PROCESS_KINDS: readonly string[] = []
+
 /**
- * Impairs a host's processes of the given kinds, or all of them if `kinds` is empty. Rejects the fault if
- * none match.
+ * Impairs a host's processes of the given kinds, or all of them for `ALL_PROCESS_KINDS`. Rejects the fault
+ * if none match.
  */
 export function planHostImpairment(
   inventory: ClusterInventory,
@@ -48,7 +50,7 @@ export function withImpairmentSignals(plan: FaultPlan): FaultPlan {
       ? [{ op: 'signal', process: primitive.process, message: { type: 'impairments-changed' } } as const]
       : [],
   )
-  return { ...plan, primitives: [...plan.primitives, ...signals], heal: [...(plan.heal ?? []), ...signals] }
+  return { ...plan, primitives: [...plan.primitives, ...signals], heal: [...plan.heal, ...signals] }
 }
 
 function listProcessesOnHost(

@@ -4,6 +4,7 @@
 import type { ClusterInventory, Fault, FaultParameters, FaultPlan } from './fault.ts'
 import { rejectFault } from './fault.ts'
 
+/** Matches a zone that is an entire item of a target, in which `,` and `~` separate the items. */
 const ZONE_NAME = /(?<=^|[,~])zone-[a-z]+(?=$|[,~])/g
 
 /**
