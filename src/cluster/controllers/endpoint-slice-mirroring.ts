@@ -19,7 +19,7 @@ import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { newControllerRef } from '../api/owner-references.ts'
 import { ENDPOINT_SLICES, ENDPOINTS, SERVICES } from '../api/resources.ts'
 import type { ApiResult } from '../client/index.ts'
-import { api, failedWith, recordEvent, requests } from '../client/index.ts'
+import { api, failedWith, isNamespaceTerminating, recordEvent, requests } from '../client/index.ts'
 import type { Change, ChangeTools, Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { BY_SERVICE, endpointSliceInformer, hasManualEndpoints, serviceInformer } from './shared/informers.ts'
@@ -198,8 +198,7 @@ function* applyPlan(
   ])
   for (const result of results) {
     if (result.ok || failedWith(result, 'NotFound')) continue
-    if (result.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') === true)
-      return undefined
+    if (isNamespaceTerminating(result.status)) return undefined
     return { error: `failed to write EndpointSlices for Endpoints ${key}: ${result.status.message}` }
   }
   return undefined

@@ -42,7 +42,7 @@ import { ttlAfterFinishedController } from './ttl-after-finished.ts'
 
 /**
  * @param servedKinds the kinds that the apiserver serves, all of which the garbage collector monitors
- * @param extraKinds kinds that the garbage collector monitors only if custom resources may own them
+ * @param extraKinds kinds that the garbage collector starts to monitor on demand
  */
 export const createControllers = (
   servedKinds: readonly ResourceRef<KubeObject>[],

@@ -61,12 +61,10 @@ function* resolveAddress(ingress: Ingress): Task<string | number | null | undefi
   const name = ingress.spec.ingressClassName
   const classResult = name === undefined ? undefined : yield* api.get(INGRESS_CLASSES, null, name)
   if (classResult?.ok === false && !failedWith(classResult, 'NotFound')) return RETRY_MICROS
+  const ingressClass = classResult?.ok ? classResult.object : undefined
   const pod = pods.find(({ spec }) => {
     const controller = findIngressController(spec.containers)
-    return (
-      controller !== undefined &&
-      servesIngress(controller, ingress, classResult?.ok ? classResult.object : undefined)
-    )
+    return controller !== undefined && servesIngress(controller, ingress, ingressClass)
   })
   if (pod === undefined) return lacksAddress(ingress) ? RETRY_MICROS : null
   const exposesController = ({ metadata, spec }: Service): boolean =>
@@ -82,7 +80,10 @@ function* sync(key: string): Task<SyncResult> {
   const ingress = yield* cache.get(INGRESSES, key)
   if (ingress === undefined || !mayNeedUpdate(ingress)) return undefined
   const addressOrDelay = yield* resolveAddress(ingress)
-  if (addressOrDelay === undefined || (addressOrDelay !== null && !lacksAddress(ingress))) return undefined
+  if (addressOrDelay === undefined) return undefined
+  // An existing address is removed once no controller serves the Ingress, but is never replaced.
+  const keepsAddress = addressOrDelay !== null && !lacksAddress(ingress)
+  if (keepsAddress) return undefined
   if (typeof addressOrDelay === 'number') return { requeueAfterMicros: addressOrDelay }
   yield* recordEvent({ object: ingress, type: 'Normal', reason: 'Sync', message: 'Scheduled for sync' })
   yield* sleep(RELOAD_MICROS)

@@ -18,8 +18,12 @@ const NEXT_CANDIDATE_KEY = 'next'
  * The twelve /16 blocks from 10.244 to 10.255 are used first, then 10.128 to 10.243. Together they hold a /24
  * range for every possible node without overlapping the Service range.
  */
+const FIRST_BLOCK_OCTET = 244
 const FIRST_BLOCKS = 12
-const MAX_CIDRS = 128 * 256
+const OVERFLOW_BLOCK_OCTET = 128
+const BLOCK_COUNT = 128
+const CIDRS_PER_BLOCK = 256
+const MAX_CIDRS = BLOCK_COUNT * CIDRS_PER_BLOCK
 
 export const nodeIpamController: Controller = {
   name: 'node-ipam-controller',
@@ -44,9 +48,10 @@ function occupy(allocations: CowMap<unknown>, podCIDR: string, node: string): vo
 
 /** Returns the /24 range at position `index` in the allocation order. Index 0 is 10.244.0.0/24. */
 export function podCIDRAt(index: number): string {
-  const block = Math.floor(index / 256)
-  const secondOctet = block < FIRST_BLOCKS ? 244 + block : 128 + block - FIRST_BLOCKS
-  return `10.${secondOctet}.${index % 256}.0/24`
+  const block = Math.floor(index / CIDRS_PER_BLOCK)
+  const secondOctet =
+    block < FIRST_BLOCKS ? FIRST_BLOCK_OCTET + block : OVERFLOW_BLOCK_OCTET + block - FIRST_BLOCKS
+  return `10.${secondOctet}.${index % CIDRS_PER_BLOCK}.0/24`
 }
 
 function* sync(key: string): Task<SyncResult> {

@@ -7,7 +7,7 @@ import type { ConfigMap } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'
 import { CONFIG_MAPS, NAMESPACES } from '../api/resources.ts'
 import type { ApiResult } from '../client/index.ts'
-import { api, failedWith } from '../client/index.ts'
+import { api, failedWith, isNamespaceTerminating } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { configMapInformer, namespaceInformer } from './shared/informers.ts'
@@ -57,6 +57,6 @@ function* sync(key: string): Task<SyncResult> {
           data: DATA,
         })
   if (result.ok || failedWith(result, 'AlreadyExists')) return undefined
-  const terminating = result.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating')
-  return terminating === true ? undefined : { error: result.status.message ?? 'write failed' }
+  if (isNamespaceTerminating(result.status)) return undefined
+  return { error: result.status.message ?? 'write failed' }
 }

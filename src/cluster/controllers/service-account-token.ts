@@ -1,5 +1,5 @@
-// Deletes each token Secret whose ServiceAccount doesn't exist. Models this part of pkg/controller/serviceaccount/tokens_controller.go;
-// the token itself is written at admission.
+// Deletes each token Secret whose ServiceAccount doesn't exist. Models this part of
+// pkg/controller/serviceaccount/tokens_controller.go. The token itself is written at admission.
 
 import type { KubeObject } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'

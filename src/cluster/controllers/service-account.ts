@@ -5,7 +5,7 @@ import type { Task } from '../../simulator/task.ts'
 import type { Namespace } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'
 import { NAMESPACES, SERVICE_ACCOUNTS } from '../api/resources.ts'
-import { api, failedWith } from '../client/index.ts'
+import { api, failedWith, isNamespaceTerminating } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { namespaceInformer, serviceAccountInformer } from './shared/informers.ts'
@@ -40,6 +40,6 @@ function* sync(key: string): Task<SyncResult> {
     metadata: { namespace: key, name: DEFAULT_ACCOUNT_NAME },
   })
   if (created.ok || failedWith(created, 'AlreadyExists')) return undefined
-  const terminating = created.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating')
-  return terminating === true ? undefined : { error: created.status.message ?? 'create failed' }
+  if (isNamespaceTerminating(created.status)) return undefined
+  return { error: created.status.message ?? 'create failed' }
 }

@@ -159,9 +159,9 @@ function pickPoolAddress(
 /** Parses `10.0.0.1-10.0.0.9` or `10.0.0.0/24` into inclusive numeric bounds. */
 function parseAddressRange(range: string): readonly [first: number, last: number] {
   const [from = '', to = from] = range.split('-').map((part) => part.trim())
-  const [address = '', bits] = from.split('/')
-  if (bits === undefined) return [ipv4ToNumber(from), ipv4ToNumber(to)]
-  const size = 2 ** (32 - Number(bits))
+  const [address = '', prefixLength] = from.split('/')
+  if (prefixLength === undefined) return [ipv4ToNumber(from), ipv4ToNumber(to)]
+  const size = 2 ** (32 - Number(prefixLength))
   const first = Math.floor(ipv4ToNumber(address) / size) * size
   return [first, first + size - 1]
 }

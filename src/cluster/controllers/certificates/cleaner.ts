@@ -12,7 +12,7 @@ import { api, failedWith } from '../../client/index.ts'
 import type { Controller, SyncResult } from '../shared/controller.ts'
 import { cache, enqueueAtDeadline, explain, wallClock } from '../shared/effects.ts'
 
-const HOUR = 3_600_000_000
+const HOUR_MICROS = 3_600_000_000
 
 export const certificateCleaner: Controller = {
   name: 'certificatesigningrequest-cleaner-controller',
@@ -32,10 +32,10 @@ export const certificateCleaner: Controller = {
  */
 function getExpirationTime({ metadata, status }: CertificateSigningRequest): number {
   const { conditions = [], certificate = '' } = status
-  if (conditions.length === 0) return (parseTime(metadata.creationTimestamp) ?? 0) + 24 * HOUR
+  if (conditions.length === 0) return (parseTime(metadata.creationTimestamp) ?? 0) + 24 * HOUR_MICROS
   const decision = findCondition(conditions, certificate === '' ? 'Denied' : 'Approved')
   const decidedAt = parseTime(decision?.lastTransitionTime ?? '')
-  return decidedAt === undefined ? Number.POSITIVE_INFINITY : decidedAt + HOUR
+  return decidedAt === undefined ? Number.POSITIVE_INFINITY : decidedAt + HOUR_MICROS
 }
 
 function* sync(key: string): Task<SyncResult> {

@@ -3,6 +3,7 @@
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
+import { minutes } from '../../../simulator/micros.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { issueCertificate } from '../../api/cluster-ca.ts'
 import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
@@ -12,14 +13,14 @@ import type { SyncResult } from '../shared/controller.ts'
 import { cache, explain, wallClock } from '../shared/effects.ts'
 import { needsSigning, SIGNER_VALIDATORS } from './signer.ts'
 
-const MINUTE = 60_000_000
-const YEAR = 365 * 24 * 60 * MINUTE
+/** The default of `--cluster-signing-duration`: one year. */
+const MAX_LIFETIME_MICROS = minutes(365 * 24 * 60)
 /**
  * Certificates are backdated to tolerate clock skew. The expiry moves back too, unless the lifetime is
  * shorter than `SHORT_LIFETIME_MICROS`.
  */
-const BACKDATE_MICROS = 5 * MINUTE
-const SHORT_LIFETIME_MICROS = 8 * 60 * MINUTE
+const BACKDATE_MICROS = minutes(5)
+const SHORT_LIFETIME_MICROS = minutes(8 * 60)
 
 export function* syncSigningRequest(key: string): Task<SyncResult> {
   const csr = yield* cache.get(CERTIFICATE_SIGNING_REQUESTS, key)
@@ -44,7 +45,8 @@ export function* syncSigningRequest(key: string): Task<SyncResult> {
   }
   const [name = ''] = getAttributeValues(x509Request.subject, 'CN')
   yield* explain({ action: 'issue-certificate', user: name, request: key })
-  const lifetime = Math.min((spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1_000_000, YEAR)
+  const requestedMicros = (spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1_000_000
+  const lifetime = Math.min(requestedMicros, MAX_LIFETIME_MICROS)
   const notBefore = now - BACKDATE_MICROS
   const notAfter = lifetime < SHORT_LIFETIME_MICROS ? now + lifetime : notBefore + lifetime
   const serial = metadata.uid.replaceAll('-', '')

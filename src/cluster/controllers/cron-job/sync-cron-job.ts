@@ -13,7 +13,7 @@ import type { CronJob, CronJobStatus, Job } from '../../api/groups/batch.ts'
 import { CRON_JOBS, JOBS } from '../../api/groups/batch.ts'
 import type { Draft } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
-import { api, failedWith, recordEvent } from '../../client/index.ts'
+import { api, failedWith, isNamespaceTerminating, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, enqueueAtDeadline, explain, wallClock } from '../shared/effects.ts'
 import { BY_CONTROLLER } from '../shared/informers.ts'
@@ -177,11 +177,8 @@ function* createJob(
   const created = yield* api.create(JOBS, job)
   if (!created.ok && !failedWith(created, 'AlreadyExists')) {
     const error = created.status.message ?? 'create failed'
-    const isNamespaceTerminating = created.status.details?.causes?.some(
-      ({ reason }) => reason === 'NamespaceTerminating',
-    )
     const message = `Error creating job: ${error}`
-    if (isNamespaceTerminating !== true)
+    if (!isNamespaceTerminating(created.status))
       yield* recordEvent({ object: cronJob, type: 'Warning', reason: 'FailedCreate', message })
     return error
   }

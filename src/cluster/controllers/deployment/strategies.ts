@@ -1,5 +1,5 @@
-// Moves replicas from old ReplicaSets to the new one during a rollout. Models pkg/controller/deployment/rolling.go,
-// recreate.go, and the proportional scaling of sync.go.
+// Moves replicas from old ReplicaSets to the new one during a rollout. Models
+// pkg/controller/deployment/rolling.go, recreate.go, and the proportional scaling of sync.go.
 
 import type { Task } from '../../../simulator/task.ts'
 import type { ReplicaSet } from '../../api/objects.ts'

@@ -63,5 +63,7 @@ function* fetchScale(
       : undefined
   }
   if (!failedWith(result, 'NotFound')) return result.status.message ?? 'get failed'
-  return (yield* api.get(ref, namespace, reference.name)).ok ? formatNoScaleError(ref) : undefined
+  // NotFound can refer to the owner or only to its subresource.
+  const ownerResult = yield* api.get(ref, namespace, reference.name)
+  return ownerResult.ok ? formatNoScaleError(ref) : undefined
 }

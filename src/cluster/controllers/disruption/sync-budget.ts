@@ -38,8 +38,11 @@ export function* syncBudget(key: string): Task<SyncResult> {
   const disruptedPods = buildDisruptedPodMap(budget, pods, now)
   const status = calculateStatus(budget, pods, counts, disruptedPods, now)
   const evictionTimes = Object.values(disruptedPods).map((time) => parseTime(time) ?? 0)
-  if (evictionTimes.length > 0)
-    yield* enqueueAtDeadline(key, Math.max(0, Math.min(...evictionTimes) + DELETION_TIMEOUT_MICROS - now) + 1)
+  if (evictionTimes.length > 0) {
+    const firstDeadline = Math.min(...evictionTimes) + DELETION_TIMEOUT_MICROS
+    // A Pod still counts as disrupted at its deadline, so check one microsecond later.
+    yield* enqueueAtDeadline(key, Math.max(0, firstDeadline - now) + 1)
+  }
   return yield* updateStatus(budget, status)
 }
 
@@ -69,8 +72,10 @@ function* getExpectedPodCount(
     const message = `Pods selected by this PodDisruptionBudget (selector: ${formatGoSelector(selector)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`
     yield* recordBudgetEvent(budget, 'Warning', 'UnmanagedPods', message)
   }
-  const share = getScaledValue(maxUnavailable ?? minAvailable ?? 0, expected, true) ?? 0
-  return { expected, desiredHealthy: maxUnavailable === undefined ? share : Math.max(0, expected - share) }
+  const roundUp = true
+  const podCount = getScaledValue(maxUnavailable ?? minAvailable ?? 0, expected, roundUp) ?? 0
+  const desiredHealthy = maxUnavailable === undefined ? podCount : Math.max(0, expected - podCount)
+  return { expected, desiredHealthy }
 }
 
 /** Returns the Pods whose eviction was allowed but whose deletion has not been observed yet. */

@@ -64,12 +64,11 @@ function onServiceChange(change: Change, tools: ChangeTools): void {
 
 /** Topology-aware hints depend on each zone's allocatable CPU, so node changes can affect them. */
 function onNodeChange({ type, object, previous }: Change, tools: ChangeTools): void {
-  if (
+  const isCapacityUnchanged =
     type === 'update' &&
     previous !== undefined &&
     deepEqual(getZoneCapacity(previous as Node), getZoneCapacity(object as Node))
-  )
-    return
+  if (isCapacityUnchanged) return
   for (const service of tools.list(SERVICES))
     if (hasAutoTopologyMode(service)) tools.enqueue(objectKey(service))
 }

@@ -1,5 +1,5 @@
-// Plans the slices to create, change and delete so that they hold exactly the desired endpoints, with as few writes as
-// possible. Models reconcileByPortMapping and finalize of k8s.io/endpointslice/reconciler.go.
+// Plans the slices to create, change and delete so that they hold exactly the desired endpoints, with as few
+// writes as possible. Models reconcileByPortMapping and finalize of k8s.io/endpointslice/reconciler.go.
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Endpoint, EndpointPort, EndpointSlice } from '../../api/objects.ts'
 

@@ -20,7 +20,7 @@ import { ENDPOINT_SLICES, NODES, PODS } from '../../api/resources.ts'
 import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { ZONE_LABEL } from '../../api/zones.ts'
 import type { ApiResult } from '../../client/index.ts'
-import { failedWith, recordEvent, requests } from '../../client/index.ts'
+import { failedWith, isNamespaceTerminating, recordEvent, requests } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, memory } from '../shared/effects.ts'
 import { BY_LABEL, BY_SERVICE } from '../shared/informers.ts'
@@ -240,8 +240,7 @@ function describeFirstFailure(
   const failure = results[failureIndex]
   if (failure === undefined || failure.ok) return null
   // A terminating namespace would reject every retry too.
-  if (failure.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') === true)
-    return null
+  if (isNamespaceTerminating(failure.status)) return null
   const actions = [
     ...plan.create.map(() => 'create'),
     ...plan.update.map(({ metadata }) => `update ${metadata.name}`),

@@ -59,8 +59,7 @@ export function createGarbageCollector(
     customInformer: (ref) => withOwnerIndex({ ref }),
     onChange: (change, tools) => {
       if (change.ref.resource === CUSTOM_RESOURCE_DEFINITIONS.resource) tools.memory.set(NEW_KINDS_KEY, true)
-      // `cachedAs` is set only for custom resources.
-      if (change.ref.cachedAs !== undefined) for (const ref of lazyKinds) tools.startWatching(ref)
+      if (isCustom(change.ref)) for (const ref of lazyKinds) tools.startWatching(ref)
       onChange(getCurrentGraph(graph, tools), change, tools)
     },
     tick: {
@@ -74,10 +73,8 @@ export function createGarbageCollector(
       },
     },
     *sync(key) {
-      return yield* sync(
-        graph.withCustomKinds(listCustomKinds(yield* cache.list(CUSTOM_RESOURCE_DEFINITIONS))),
-        key,
-      )
+      const customKinds = listCustomKinds(yield* cache.list(CUSTOM_RESOURCE_DEFINITIONS))
+      return yield* sync(graph.withCustomKinds(customKinds), key)
     },
   }
 }
@@ -88,13 +85,11 @@ const getCurrentGraph = (graph: OwnerGraph, tools: ChangeTools): OwnerGraph =>
 /** Enqueues objects whose owner was deleted before its kind was watched. */
 function enqueueDanglingObjects(graph: OwnerGraph, tools: ChangeTools): void {
   for (const ref of graph.refs)
-    for (const object of tools.list(ref))
-      if (
-        object.metadata.ownerReferences?.some((owner) =>
-          isOwnerAbsentOrDeleting(graph, owner, object, tools),
-        ) === true
-      )
-        tools.enqueue(itemKey(ref, object))
+    for (const object of tools.list(ref)) {
+      const owners = object.metadata.ownerReferences
+      const isDangling = owners?.some((owner) => isOwnerAbsentOrDeleting(graph, owner, object, tools))
+      if (isDangling === true) tools.enqueue(itemKey(ref, object))
+    }
 }
 
 function onChange(graph: OwnerGraph, change: Change, tools: ChangeTools): void {
@@ -172,8 +167,9 @@ function enqueueWaitingOwner(
   tools: ChangeTools,
 ): void {
   const ref = graph.refOf(owner)
-  const cachedOwner = ref === undefined ? undefined : tools.get(ref, ownerKey(ref, owner, dependent))
-  if (ref !== undefined && cachedOwner?.metadata.uid === owner.uid && isDeletingDependents(cachedOwner)) {
+  if (ref === undefined) return
+  const cachedOwner = tools.get(ref, ownerKey(ref, owner, dependent))
+  if (cachedOwner?.metadata.uid === owner.uid && isDeletingDependents(cachedOwner)) {
     tools.enqueue(itemKey(ref, cachedOwner))
   }
 }
@@ -190,6 +186,7 @@ function isOwnerAbsentOrDeleting(
 ): boolean {
   const ref = graph.refOf(owner)
   if (ref === undefined) return false
+  // `ownerOf` caches the controlling owner's key, which saves building it for each dependent.
   const controller = ownerOf(dependent)
   const isController = ref.namespaced && controller?.reference === owner
   const cachedOwner = tools.get(ref, isController ? controller.key : ownerKey(ref, owner, dependent))
@@ -286,11 +283,12 @@ function* fetchOwner(
   const result = yield* api.get(ref, namespace, owner.name)
   if (result.ok && result.object.metadata.uid === owner.uid) return result.object
   if (!result.ok && !failedWith(result, 'NotFound')) return result.status.message ?? 'get failed'
-  // A reference is dangling if its owner is in another namespace, but that owner's own dependents must be kept.
-  const isElsewhere = (yield* cache.list(ref)).some(
+  // A reference is dangling if its owner is in another namespace, but the owner must not be recorded as
+  // absent, or its valid dependents would be deleted too.
+  const isInOtherNamespace = (yield* cache.list(ref)).some(
     ({ metadata }) => metadata.uid === owner.uid && (metadata.namespace ?? null) !== namespace,
   )
-  if (isElsewhere) yield* reportInvalidNamespace(owner, dependent)
+  if (isInOtherNamespace) yield* reportInvalidNamespace(owner, dependent)
   else yield* memory.set(ABSENT_OWNER_PREFIX + owner.uid, true)
   return null
 }

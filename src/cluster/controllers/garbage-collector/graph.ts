@@ -82,17 +82,17 @@ export class OwnerGraph {
   withCustomKinds(custom: readonly ResourceRef<KubeObject>[]): OwnerGraph {
     if (custom.length === 0) return this
     const isCached =
-      this.last?.custom.length === custom.length && custom.every((ref, i) => ref === this.last?.custom[i])
-    if (this.last === undefined || !isCached)
-      this.last = {
+      this.cached?.custom.length === custom.length && custom.every((ref, i) => ref === this.cached?.custom[i])
+    if (this.cached === undefined || !isCached)
+      this.cached = {
         custom,
         graph: new OwnerGraph([...this.watched, ...custom], [...this.lazyKinds.values()]),
       }
-    return this.last.graph
+    return this.cached.graph
   }
 
-  // cache: the last result.
-  private last:
+  // cache: the last result of `withCustomKinds`.
+  private cached:
     | { readonly custom: readonly ResourceRef<KubeObject>[]; readonly graph: OwnerGraph }
     | undefined
 

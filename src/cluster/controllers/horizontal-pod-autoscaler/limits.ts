@@ -33,6 +33,7 @@ export interface NormalizationResult {
 
 const SECOND = 1_000_000
 const DOWNSCALE_STABILIZATION_SECONDS = 300
+/** The longest valid stabilization window. Older history is discarded. */
 const MAX_WINDOW_MICROS = 3600 * SECOND
 const DESIRED_WITHIN_RANGE = {
   reason: 'DesiredWithinRange',
@@ -103,10 +104,11 @@ function computeStabilizationWait(
   const isScaleUp = desiredReplicas > currentReplicas
   const rules = isScaleUp ? behavior?.scaleUp : behavior?.scaleDown
   const windowSeconds = rules?.stabilizationWindowSeconds ?? (isScaleUp ? 0 : DOWNSCALE_STABILIZATION_SECONDS)
-  const last = recommendations.findLast(({ count }) =>
+  const lastBlocking = recommendations.findLast(({ count }) =>
     isScaleUp ? count <= currentReplicas : count >= currentReplicas,
   )
-  return { windowSeconds, waitSeconds: Math.ceil(((last?.at ?? now) - now) / SECOND + windowSeconds) }
+  const elapsedSeconds = (now - (lastBlocking?.at ?? now)) / SECOND
+  return { windowSeconds, waitSeconds: Math.ceil(windowSeconds - elapsedSeconds) }
 }
 
 const SCALE_UP_STABILIZED: Reason = {
@@ -208,6 +210,7 @@ function calculateScaleDownLimit(
     const periodStartReplicas = currentReplicas + getReplicasChangePerPeriod(removed, periodSeconds, now)
     return type === 'Pods' ? periodStartReplicas - value : Math.floor(periodStartReplicas * (1 - value / 100))
   })
+  // `Min` selects the smallest change, which is the highest replica count when scaling down.
   return rules.selectPolicy === 'Min' ? Math.max(...proposals) : Math.min(...proposals)
 }
 

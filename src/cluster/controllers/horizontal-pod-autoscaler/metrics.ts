@@ -57,11 +57,10 @@ export function computeReplicasForMetrics(
       : buildProposal(metric, metricTarget, calculation)
   })
   const proposals = results.filter((result) => 'replicas' in result)
-  const [first = null] = proposals
   return {
-    highest: proposals.reduce(
+    highest: proposals.reduce<Proposal | null>(
       (best, proposal) => (best === null || proposal.replicas > best.replicas ? proposal : best),
-      first,
+      null,
     ),
     statuses: results.map((result) => ('status' in result ? result.status : { type: '' })),
     errors: results.filter((result) => 'error' in result),
@@ -91,6 +90,7 @@ function buildProposal(
   calculation: ReplicaCalculation,
 ): Proposal {
   const { utilization, average, ...replicaFields } = calculation
+  // Converts milli-units to nano-units, rounding memory down to whole bytes.
   const averageValue = formatQuantity(
     resource === 'memory'
       ? { nano: (BigInt(average) / 1_000n) * 1_000_000_000n, format: 'BinarySI' }

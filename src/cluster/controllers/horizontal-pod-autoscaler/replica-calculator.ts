@@ -74,7 +74,8 @@ export function calculateReplicas(
   const isScaleUp = ratio > 1
   const isWithinTolerance = (value: number): boolean =>
     value >= 1 - tolerance.down && value <= 1 + tolerance.up
-  if (groups.missing.length === 0 && !(isScaleUp && groups.unready.length > 0)) {
+  const needsEstimates = groups.missing.length > 0 || (isScaleUp && groups.unready.length > 0)
+  if (!needsEstimates) {
     const formula = buildFormula(target, includedUsage, podRequests, 0)
     return {
       replicas: isWithinTolerance(ratio) ? currentReplicas : formula.result,
@@ -125,6 +126,7 @@ function buildFormula(
 const getFallbackUsage = ({ utilization }: ResourceMetricTarget, request: number): number =>
   utilization === undefined ? request : (request * Math.max(100, utilization)) / 100
 
+/** Returns each measured Pod's usage in milli-units: millicores, or thousandths of a byte. */
 function sumUsageByPod(
   { resource, container }: ResourceMetricTarget,
   pods: readonly Pod[],
@@ -155,8 +157,12 @@ function calculatePodRequests(
 ): ValuesByPod | CalculationError {
   const podRequests = new Map<string, number>()
   for (const { metadata, spec } of pods) {
-    let sum = utilization === undefined ? average : 0
-    for (const { name, resources } of utilization === undefined ? [] : listLongRunningContainers(spec)) {
+    if (utilization === undefined) {
+      podRequests.set(metadata.uid, average)
+      continue
+    }
+    let sum = 0
+    for (const { name, resources } of listLongRunningContainers(spec)) {
       if (container !== '' && name !== container) continue
       const request = resources?.requests?.[resource]
       if (request === undefined)
@@ -173,7 +179,8 @@ function getUsageRatio(
   usage: ValuesByPod,
   podRequests: ValuesByPod,
 ): { readonly ratio: number; readonly utilization: number | undefined; readonly average: number } {
-  let [sum, requestsTotal] = [0, 0]
+  let sum = 0
+  let requestsTotal = 0
   for (const [uid, amount] of usage) {
     sum += amount
     requestsTotal += podRequests.get(uid) ?? 0
@@ -194,7 +201,8 @@ interface PodGroups {
 /** A Pod that has failed or is being deleted is in no group. */
 function groupPods(pods: readonly Pod[], usage: ValuesByPod, resource: string, now: number): PodGroups {
   const ready = new Set<string>()
-  const [unready, missing]: [string[], string[]] = [[], []]
+  const unready: string[] = []
+  const missing: string[] = []
   for (const pod of pods) {
     const { uid, deletionTimestamp } = pod.metadata
     const { phase } = pod.status
@@ -221,5 +229,6 @@ function isStarting(pod: Pod, now: number): boolean {
   const isUnready = condition.status === 'False'
   if (startedAt + CPU_INITIALIZATION_PERIOD_MICROS > now)
     return isUnready || now < transitionedAt + METRICS_WINDOW_MICROS
+  // After that period, only a Pod that has never been ready counts as starting.
   return isUnready && startedAt + INITIAL_READINESS_DELAY_MICROS > transitionedAt
 }

@@ -1,5 +1,5 @@
-// Reconciles one HorizontalPodAutoscaler: measures, computes the replicas, and scales. Models reconcileAutoscaler of
-// pkg/controller/podautoscaler/horizontal.go.
+// Reconciles one HorizontalPodAutoscaler: measures, computes the replicas, and scales. Models
+// reconcileAutoscaler of pkg/controller/podautoscaler/horizontal.go.
 
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { semanticEqual } from '../../../simulator/json.ts'
@@ -79,6 +79,7 @@ function* reconcileAutoscaler(autoscaler: HorizontalPodAutoscaler, key: string):
     return draft.status
   }
   const savedHistory = (yield* memory.get<ScalingHistory>(key)) ?? NO_HISTORY
+  // The current count serves as the first recommendation, so that a new leader doesn't scale down at once.
   const history =
     savedHistory.recommendations.length === 0
       ? { ...savedHistory, recommendations: [{ count: currentReplicas, at: now }] }
@@ -198,7 +199,8 @@ function* fetchProposals(
 ): Task<Proposals> {
   const nodes = pods.flatMap(({ spec: { nodeName } }) => (nodeName === undefined ? [] : [nodeName]))
   const isInstalled = (yield* cache.get(API_SERVICES, METRICS_API)) !== undefined
-  const usages = nodes.length === 0 || (yield* hasMetrics(isInstalled)) ? yield* fetchPodUsage(nodes) : null
+  const canFetchUsage = nodes.length === 0 || (yield* hasMetrics(isInstalled))
+  const usages = canFetchUsage ? yield* fetchPodUsage(nodes) : null
   return computeReplicasForMetrics(spec, metadata.namespace, replicas, pods, usages, now)
 }
 

@@ -35,14 +35,14 @@ export function* findTargetPods(
   }
   yield* memory.set(SELECTOR_KEY_PREFIX + key, selectorText)
   const pods = yield* listSelectedPods(namespace, selector.value)
-  const matchingAutoscalers = (yield* memory.entries<string>(`${SELECTOR_KEY_PREFIX}${namespace}/`)).flatMap(
-    ([name, otherSelector]) => {
-      const parsed = parseLabelSelector(otherSelector)
-      const selects =
-        'value' in parsed && pods.some(({ metadata }) => selectorMatches(parsed.value, metadata.labels))
-      return selects ? [name.slice(SELECTOR_KEY_PREFIX.length)] : []
-    },
-  )
+  const savedSelectors = yield* memory.entries<string>(`${SELECTOR_KEY_PREFIX}${namespace}/`)
+  const matchingAutoscalers = savedSelectors.flatMap(([memoryKey, savedSelector]) => {
+    const parsed = parseLabelSelector(savedSelector)
+    const selectsAnyPod =
+      'value' in parsed && pods.some(({ metadata }) => selectorMatches(parsed.value, metadata.labels))
+    return selectsAnyPod ? [memoryKey.slice(SELECTOR_KEY_PREFIX.length)] : []
+  })
+  // This autoscaler's selector is among the saved ones, so a single match is no conflict.
   if (matchingAutoscalers.length < 2) return pods
   const message = `pods by selector ${selectorText} are controlled by multiple HPAs: [${matchingAutoscalers.join(' ')}]`
   return { reason: 'AmbiguousSelector', message }

@@ -68,10 +68,8 @@ export function* manageJob(
   const { job, active, succeeded } = progress
   const { completions } = job.spec
   const wantActive = getDesiredActiveCount(progress)
-  const podsToDelete = activePodsForRemoval(progress, active.length - wantActive, now).slice(
-    0,
-    BURST_REPLICAS,
-  )
+  const surplus = active.length - wantActive
+  const podsToDelete = activePodsForRemoval(progress, surplus, now).slice(0, BURST_REPLICAS)
   // A sync either deletes or creates Pods. If an Indexed Job needs both, the next sync creates them.
   if (podsToDelete.length > 0) {
     yield* explain({

@@ -76,9 +76,10 @@ function* syncUnfinished(cachedJob: Job, key: string): Task<SyncResult> {
     status: { ...job.status },
   }
   const initialResult = evaluateJobResult(progress, now)
-  const { result, podError } = yield* initialResult === null
-    ? advanceJob(jobContext, expectationsSatisfied)
-    : terminateJob(jobContext, expectationsSatisfied, initialResult)
+  const { result, podError } =
+    initialResult === null
+      ? yield* advanceJob(jobContext, expectationsSatisfied)
+      : yield* terminateJob(jobContext, expectationsSatisfied, initialResult)
   const statusError = yield* trackStatusAndRemoveFinalizers(jobContext, result)
   const syncError = statusError ?? podError
   return syncError === null ? undefined : { error: syncError }

@@ -29,8 +29,7 @@ export function* deleteContent(namespace: string): Task<ContentDeletionResult> {
     const remainingObjects = yield* deleteCollection(ref, namespace)
     if (typeof remainingObjects === 'string') contentErrors.push(remainingObjects)
     else if (remainingObjects.length > 0) {
-      remaining[ref.group === '' ? `${ref.resource}.` : `${ref.resource}.${ref.group}`] =
-        remainingObjects.length
+      remaining[`${ref.resource}.${ref.group}`] = remainingObjects.length
       for (const finalizer of remainingObjects.flatMap(({ metadata }) => metadata.finalizers ?? [])) {
         finalizers[finalizer] = (finalizers[finalizer] ?? 0) + 1
       }
@@ -89,14 +88,13 @@ function* discover(): Task<DiscoveryResult> {
   for (const [group, version] of [['', 'v1'] as const, ...versions]) {
     const path = group === '' ? `/api/${version}` : `/apis/${group}/${version}`
     const response = yield* api.raw({ method: 'GET', path, query: {}, headers: {} })
-    const name = path.replace(/^\/apis?\//, '')
+    const groupVersion = path.replace(/^\/apis?\//, '')
     const isNew = ({ resource }: ResourceRef<KubeObject>): boolean =>
       !resources.some((ref) => ref.group === group && ref.resource === resource)
     if (response.ok) resources.push(...parseDeletableResources(response.object, group, version).filter(isNew))
-    else
-      errors.push(
-        `${name}: ${response.status.code === 503 ? `stale GroupVersion discovery: ${name}` : response.status.message}`,
-      )
+    else if (response.status.code === 503)
+      errors.push(`${groupVersion}: stale GroupVersion discovery: ${groupVersion}`)
+    else errors.push(`${groupVersion}: ${response.status.message}`)
   }
   const pods = resources.filter(({ resource, group }) => resource === 'pods' && group === '')
   return { resources: [...pods, ...resources.filter((ref) => !pods.includes(ref))], errors: errors.sort() }
@@ -136,7 +134,8 @@ function parseDeletableResources(
     const resource = getString(entry, 'name')
     const isDeletable =
       getField(entry, 'namespaced') === true && verbs.includes('deletecollection') && verbs.includes('list')
-    if (!isDeletable || resource.includes('/')) return []
+    const isSubresource = resource.includes('/')
+    if (!isDeletable || isSubresource) return []
     return [{ group, version, resource, kind: getString(entry, 'kind'), namespaced: true }]
   })
 }

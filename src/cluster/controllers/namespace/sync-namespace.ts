@@ -23,12 +23,9 @@ export function* syncNamespace(key: string): Task<SyncResult> {
   const deletionResult = yield* deleteContent(key)
   // While Pods remain, the conditions report no remaining objects or finalizers. This matches upstream, which
   // returns early in that case.
-  const updated = yield* updateConditions(
-    namespace,
-    'pods.' in deletionResult.remaining
-      ? { ...deletionResult, remaining: {}, finalizers: {} }
-      : deletionResult,
-  )
+  const hasPods = 'pods.' in deletionResult.remaining
+  const reportedResult = hasPods ? { ...deletionResult, remaining: {}, finalizers: {} } : deletionResult
+  const updated = yield* updateConditions(namespace, reportedResult)
   if (typeof updated === 'string') return { error: updated }
   const error = deletionResult.discoveryErrors[0] ?? deletionResult.contentErrors[0]
   if (error !== undefined) return { error }

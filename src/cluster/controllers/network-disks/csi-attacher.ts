@@ -39,7 +39,7 @@ export const csiAttacher: Pick<Controller, 'onChange' | 'sync'> = {
     for (const attachment of attachments) {
       const isDone = isBeingDeleted(attachment) ? !hasAttacherFinalizer(attachment) : isAttached(attachment)
       if (isDone) continue
-      const result = yield* isBeingDeleted(attachment) ? detach(attachment) : attach(attachment)
+      const result = isBeingDeleted(attachment) ? yield* detach(attachment) : yield* attach(attachment)
       if (!result.ok && !failedWith(result, 'NotFound'))
         outcome = { error: result.status.message ?? 'failed' }
     }

@@ -23,7 +23,8 @@ const createLazyController = (
   informers: [],
   onChange: (change, tools) => tools.lazyCode.get(LAZY_CONTROLLERS).disks[name].onChange(change, tools),
   *sync(key) {
-    return yield* (yield* getLazyCode()).get(LAZY_CONTROLLERS).disks[name].sync(key)
+    const lazyCode = yield* getLazyCode()
+    return yield* lazyCode.get(LAZY_CONTROLLERS).disks[name].sync(key)
   },
 })
 

@@ -75,7 +75,8 @@ export function scanChangedNodes(
   // Iterate from newest to oldest, so that only the latest version of each Node and Lease is applied.
   for (let index = changes.length - 1; index >= 0; index--) {
     const object = changes[index] as Node | Lease
-    const nodeIndex = indexByName.get(object.metadata.name) ?? -1
+    const nodeIndex = indexByName.get(object.metadata.name)
+    if (nodeIndex === undefined) continue
     const previous = healths[nodeIndex]
     const seenFlag = object.kind === 'Lease' ? LEASE_SEEN : NODE_SEEN
     const flags = seenFlags[nodeIndex] ?? 0

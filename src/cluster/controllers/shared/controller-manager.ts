@@ -7,6 +7,7 @@ import { IdMap } from '../../../simulator/collections/id-map.ts'
 import { memoize } from '../../../simulator/collections/memoize.ts'
 import { micros } from '../../../simulator/micros.ts'
 import type { Context, Delivery, ProcessDefinition, SimulatorMessage } from '../../../simulator/process.ts'
+import { UINT32_RANGE } from '../../../simulator/random.ts'
 import type { Effect, Outcome, TaskState, TaskTable } from '../../../simulator/task.ts'
 import { createTaskTable, TaskRunner } from '../../../simulator/task.ts'
 import { exitAfterLeaseLoss } from '../../api/component-container.ts'
@@ -260,8 +261,10 @@ export class ControllerRuntime implements SyncHost<S> {
     const { controller, key, cause, fact: previousFact, isRoutineCheck } = sync
     sync.fact = fact
     sync.isRoutineCheck = false
+    const hasTracedStart = previousFact !== null && !isRoutineCheck
+    if (hasTracedStart) return
+    // The decision is caused by the event that enqueued the key, not by the preceding check.
     if (isRoutineCheck) context.cause = cause
-    else if (previousFact !== null) return
     context.cause = context.trace({ type: 'reconcile', step: 'start', controller, key, fact })
   }
 
@@ -288,8 +291,8 @@ export class ControllerRuntime implements SyncHost<S> {
   private handleManagerMessage(state: S, message: ManagerMessage, context: Context): void {
     switch (message.type) {
       case 'start': {
-        const uniqueId = Math.floor(context.random() * 4_294_967_296).toString(16)
-        state.election = { ...state.election, identity: createHolderIdentity(context.host, uniqueId) }
+        const nonce = Math.floor(context.random() * UINT32_RANGE).toString(16)
+        state.election = { ...state.election, identity: createHolderIdentity(context.host, nonce) }
         this.election.start(state, context)
         break
       }
@@ -394,8 +397,10 @@ export class ControllerRuntime implements SyncHost<S> {
    */
   private readonly lazyInformer = memoize(
     MAX_LAZY_INFORMERS,
-    (ref: ResourceRef<KubeObject>): InformerSpec =>
-      this.controllers[this.customKindSubscribers[0] ?? -1]?.customInformer?.(ref) ?? { ref },
+    (ref: ResourceRef<KubeObject>): InformerSpec => {
+      const subscriber = this.controllers.find(({ customInformer }) => customInformer !== undefined)
+      return subscriber?.customInformer?.(ref) ?? { ref }
+    },
   )
 
   private getControllerState(state: S, name: string): ControllerState | null {

@@ -18,7 +18,7 @@ export interface ActiveSync {
 }
 
 /** The delay before a key that was enqueued during its own sync is processed again. */
-const TURNAROUND_MICROS = 2_000
+const DIRTY_KEY_DELAY_MICROS = 2_000
 
 export function traceSyncEnd(sync: ActiveSync, outcome: SyncResult, context: Context): void {
   const { controller, key, fact } = sync
@@ -37,7 +37,7 @@ export function finishSync(
   outcome: SyncResult,
   context: Context,
 ): void {
-  doneKeyAfter(queue, key, TURNAROUND_MICROS, context)
+  doneKeyAfter(queue, key, DIRTY_KEY_DELAY_MICROS, context)
   if (outcome !== undefined && 'error' in outcome) {
     if (maxRetries !== undefined && numRequeues(queue, key) >= maxRetries) forgetKey(queue, key)
     else addKeyRateLimited(queue, key, context, baseRetryMicros, maxRetryMicros)

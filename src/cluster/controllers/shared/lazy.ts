@@ -39,5 +39,6 @@ export const LAZY_CONTROLLERS = createLazyModuleKey<ControllersModule>('controll
 
 export const lazySync = (name: SyncName): Controller['sync'] =>
   function* (key) {
-    return yield* (yield* getLazyCode()).get(LAZY_CONTROLLERS).syncs[name](key)
+    const lazyCode = yield* getLazyCode()
+    return yield* lazyCode.get(LAZY_CONTROLLERS).syncs[name](key)
   }

@@ -179,9 +179,9 @@ function calculateStatus(
   const updatedReplicas = countAtRevision(pods, updateRevision)
   const isRolling = set.spec.updateStrategy?.type === 'RollingUpdate'
   // Compare with `spec.replicas`, because the update is not complete while a Pod is missing.
+  const desiredReplicas = set.spec.replicas ?? 1
   const isComplete =
-    isRolling &&
-    [pods.length, updatedReplicas, readyReplicas].every((count) => count === (set.spec.replicas ?? 1))
+    isRolling && [pods.length, updatedReplicas, readyReplicas].every((count) => count === desiredReplicas)
   const currentReplicas = isComplete ? updatedReplicas : countAtRevision(pods, currentRevision)
   const status: Mutable<StatefulSetStatus> = {
     replicas: pods.length,

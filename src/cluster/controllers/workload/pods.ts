@@ -151,7 +151,9 @@ export function* deletePods(
   let failure: PodFailure | null = null
   for (const [index, result] of results.entries()) {
     const pod = pods[index]
-    if (pod !== undefined) failure = (yield* reportDeletion(owner, pod, result, formatEvent)) ?? failure
+    if (pod === undefined) continue
+    const podFailure = yield* reportDeletion(owner, pod, result, formatEvent)
+    if (podFailure !== null) failure = podFailure
   }
   return failure
 }
