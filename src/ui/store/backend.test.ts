@@ -22,17 +22,21 @@ test('defers only the calls that need a session, and only until the first one op
 test('treats seeks in quick succession as scrubbing until they stop', async () => {
   await call('open', { scenario: 'lab' })
   const clock = vi.spyOn(performance, 'now')
-  const seekAt = (millis: number): void => {
+  const seekAt = (millis: number) => {
     clock.mockReturnValue(millis)
-    request('seek', { at: 0 })
+    return call('seek', { end: 'start' })
   }
-  seekAt(1_000)
+  await seekAt(1_000)
   expect(isScrubbing()).toBe(false)
-  seekAt(1_100)
+  const slowSeek = seekAt(1_100)
+  clock.mockReturnValue(2_000)
   expect(isScrubbing()).toBe(true)
-  clock.mockReturnValue(1_500)
+  await slowSeek
+  await seekAt(2_100)
+  expect(isScrubbing()).toBe(true)
+  clock.mockReturnValue(2_500)
   expect(isScrubbing()).toBe(false)
-  seekAt(1_600)
+  await seekAt(2_600)
   expect(isScrubbing()).toBe(false)
   clock.mockRestore()
 })

@@ -18,13 +18,27 @@ export const useSnapshot = create<{ readonly snapshot: Snapshot | null }>(() => 
 const CLOCK_STOPPING_CALLS: ReadonlySet<CallName> = new Set(['pause', 'step', 'seek'])
 let stopCount = 0
 
-/** Seeks within this interval of each other count as scrubbing the timeline. */
+/**
+ * A seek that starts within this time after the previous one has finished counts as scrubbing. The time that a
+ * seek takes is excluded, so that a slow machine isn't mistaken for a user who has stopped.
+ */
 const SCRUB_MILLIS = 300
-/** The `performance.now()` times of the two latest seeks. */
-let seekTimes = { previous: Number.NEGATIVE_INFINITY, last: Number.NEGATIVE_INFINITY }
+/** `finishedAt` is a `performance.now()` time. */
+const seeks = { pendingCount: 0, finishedAt: Number.NEGATIVE_INFINITY, areConsecutive: false }
 
-export const isScrubbing = (): boolean =>
-  seekTimes.last - seekTimes.previous < SCRUB_MILLIS && performance.now() - seekTimes.last < SCRUB_MILLIS
+const hasRecentSeek = (): boolean =>
+  seeks.pendingCount > 0 || performance.now() - seeks.finishedAt < SCRUB_MILLIS
+
+export const isScrubbing = (): boolean => seeks.areConsecutive && hasRecentSeek()
+
+function trackSeek<Result>(response: Promise<Result>): Promise<Result> {
+  seeks.areConsecutive = hasRecentSeek()
+  seeks.pendingCount++
+  return response.finally(() => {
+    seeks.pendingCount--
+    seeks.finishedAt = performance.now()
+  })
+}
 
 /**
  * Callbacks that resend the calls made before the first session opened, in order. Null once a session is
@@ -53,9 +67,8 @@ export function call<Name extends CallName>(
   if (connection === null)
     return Promise.reject(new CallRefused({ code: 'NotConnected', message: 'No host is connected.' }))
   if (CLOCK_STOPPING_CALLS.has(name)) stopCount++
-  if (name === 'seek') seekTimes = { previous: seekTimes.last, last: performance.now() }
   const backend = connection
-  return new Promise((resolve, reject) => {
+  const response = new Promise<CallResult<Name>>((resolve, reject) => {
     const send = (): void => void backend.call(name, ...args).then(onSuccess, onError)
     const onSuccess = (result: CallResult<Name>): void => {
       if (name.startsWith('open')) flushDeferredCalls()
@@ -68,6 +81,7 @@ export function call<Name extends CallName>(
     }
     send()
   })
+  return name === 'seek' ? trackSeek(response) : response
 }
 
 function flushDeferredCalls(): void {

@@ -29,10 +29,12 @@ const usePauseMillis = (): number =>
 const fetchProblems = (): Promise<readonly Problem[] | null> => call('headlines').catch(() => null)
 /**
  * Skips the forecast during scrubbing, because each seek could start a new forecast, which would delay the
- * next seek.
+ * next seek. Without a forecast to complete, there is also no reason to poll faster.
  */
-const fetchLogView = (): Promise<LogView | null> =>
-  call('logView', { simulates: !isScrubbing() }).catch(() => null)
+async function fetchLogView(): Promise<LogView | null> {
+  if (isScrubbing()) await new Promise((resolve) => setTimeout(resolve, PAUSE_MILLIS))
+  return call('logView', { simulates: !isScrubbing() }).catch(() => null)
+}
 const isPartial = (view: LogView | null): boolean => view?.isComplete === false
 
 /** Returns the diagnosis at the cursor, or null until the first response arrives. */
