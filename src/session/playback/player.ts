@@ -1,7 +1,8 @@
 // Controls playback: advances the cursor as screen (wall-clock) time passes, and decides where to stop. The
-// clock runs in real time, or in teaching time, which slows down to show messages. The story is the chain of
-// important events that playback follows. Free play is playback without a script. An attached session mirrors
-// a remote cluster. The backend passes the elapsed time to `tick`, so this file never reads a clock.
+// clock runs in real time, or in teaching time, which slows down to show messages. Free play is playback
+// without a script. An attached session mirrors a remote cluster. The backend passes the elapsed time to
+// `tick`, so this file never reads a clock. The cluster is quiet if no effect of an action is pending, and
+// settled during a long idle interval of teaching time. Both stop playback with the reason 'quiet'.
 
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
@@ -17,37 +18,25 @@ import { seek } from './seek.ts'
 
 /** The simulation stays this far ahead of the cursor, in screen milliseconds at speed 1. */
 const LEAD_MILLIS = 400
-/**
- * At most one eighth of the retained events may be ahead of the cursor. Otherwise, the events at the cursor
- * could be evicted.
- */
+/** Limits the lookahead to a fraction of the retained events, so that those at the cursor aren't evicted. */
 const LOOKAHEAD_EVENTS_DIVISOR = 8
 /** Limits the virtual time simulated per tick, so that a long idle period doesn't block the page. */
 const MAX_MICROS_PER_TICK = 30_000_000
 /** Limits the events recorded per tick. In a large cluster the clock may fall behind, but the page stays responsive. */
 const MAX_EVENTS_PER_TICK = 5_000
 const EVENTS_PER_LOOKAHEAD_CHECK = 16
-/**
- * Above this number of pending deliveries, `isQuiet` is slow, so it is recomputed only every
- * `QUIET_RECHECK_MICROS`.
- */
+/** Above this many pending deliveries, `isQuiet` is slow and runs only every `QUIET_RECHECK_MICROS`. */
 const QUIET_CHECK_PENDING_THRESHOLD = 1_000
 const QUIET_RECHECK_MICROS = 250_000
-/**
- * A cluster without an apiserver or etcd quorum never settles, so a chapter also ends this long after its
- * result.
- */
-const SETTLE_TIMEOUT_MICROS = 10_000_000
-/** The story ends after this much idle virtual time. */
-const QUIET_END_MICROS = 900_000_000
+/** A chapter ends at most this long after its result, because a broken control plane is never quiet. */
+const QUIET_TIMEOUT_MICROS = 10_000_000
+/** If no stop is due, `nextStop` returns one this far ahead, which moves with the cursor. */
+const STOP_HORIZON_MICROS = 900_000_000
 /** The maximum rate for idle periods in a timed challenge, in microseconds per screen millisecond. */
 const CHALLENGE_IDLE_RATE = 10_000
 /** A challenge with a time limit lasts at least this long, in screen milliseconds. */
 const MIN_TIMED_CHALLENGE_MILLIS = 60_000
-/**
- * In free play, messages move this much faster than in a lesson, because the user wants to see the outcome of
- * the action.
- */
+/** Messages move this much faster in free play than in a lesson, because the user awaits the outcome. */
 const FREE_PLAY_SPEEDUP = 3
 /** The real-time rate, in microseconds per screen millisecond. */
 const REAL_TIME_RATE = 1_000
@@ -58,7 +47,7 @@ const REAL_TIME_RATE = 1_000
 const ACCELERATION_DELAY_MILLIS = 8_000
 /** The cluster is considered settled after it has been idle for this long. */
 const SETTLED_IDLE_MICROS = 10_000_000
-/** The simulation runs at most this far ahead of the cursor in free play. */
+/** The simulation runs at most this far ahead of the cursor in free play, times any speed above 1. */
 const IDLE_LEAD_MICROS = 20_000_000
 
 /** The longest jump that `catchUp` makes. The user would notice a longer one. */
@@ -89,7 +78,7 @@ export class Player {
   stopped: ClockView['stopped'] = null
   readonly follower: Follower
   private readonly pacer: Pacer
-  /** True if only walkthroughs slow down playback, as on the start page. Otherwise it runs in real time. */
+  /** True if only walkthroughs slow down playback, with real time between them, as on the start page. */
   private readonly isGuided: boolean
   private readonly session: Session
   /** The pacer's result for the last tick, or null if no walkthrough set the pace. */
@@ -101,9 +90,7 @@ export class Player {
   }
   /** The cursor position, including fractional microseconds. */
   private position: number
-  /**
-   * The action count, and the screen milliseconds since the last action or since the cluster last settled.
-   */
+  /** The action count, and the screen milliseconds since the last action or since the cluster settled. */
   private sinceAction = { actionCount: 0, millis: 0 }
 
   private replay: Replay | null = null
@@ -127,7 +114,7 @@ export class Player {
     this.stopped = null
     // Don't start a chapter in free play, where the effects of the user's actions run uninterrupted, even if
     // they take minutes.
-    if (!this.isFreePlay && this.session.isChapterOver() && this.isAtEndOfStory()) this.session.runChapter()
+    if (!this.isFreePlay && this.session.isChapterOver() && this.isPastAllEffects()) this.session.runChapter()
     this.syncToCursor()
   }
 
@@ -199,7 +186,8 @@ export class Player {
    * playback if it was running before the rewind.
    */
   onSeek(position: Position): void {
-    if ('playsOn' in position && position.playsOn === true && this.playing) return this.syncToCursor()
+    const keepsPlaying = 'playsOn' in position && position.playsOn === true
+    if (keepsPlaying && this.playing) return this.syncToCursor()
     const isBackAtHead = 'end' in position && position.end === 'head'
     const shouldResume = isBackAtHead && (this.playing || this.wasPlayingBeforeRewind)
     this.onCursorMoved()
@@ -231,6 +219,20 @@ export class Player {
     this.simulateAhead(this.nextStop())
     // Simulating ahead may have revealed an earlier stop, which a long or fast tick would overshoot.
     const stop = this.nextStop()
+    const target = this.advanceTarget(millis)
+    const isInWalkthrough = this.lastPace !== null
+    if (isInWalkthrough) this.sinceAction.millis = 0
+    this.position = Math.min(target, stop.at, session.branch.head)
+    const previousCursor = session.cursor
+    session.goTo(Math.floor(this.position))
+    if (this.position >= stop.at && stop.at <= session.branch.head) this.halt(stop.reason)
+    if (isInWalkthrough && session.cursor !== previousCursor) this.stopAtWalkthroughEnd()
+    this.stopReplayIfSettled()
+    return session.cursor !== previousCursor || !this.playing || (this.lastPace?.rate ?? 0) > 0
+  }
+
+  /** Returns the position after `millis` of screen time, ignoring stops. Updates `lastPace`. */
+  private advanceTarget(millis: number): number {
     const minTarget = this.position + millis * this.minRate * this.speed
     const defaultTarget = this.usesTeachingTime
       ? Math.max(minTarget, this.teachingTarget(millis * this.speed))
@@ -239,16 +241,7 @@ export class Player {
     this.lastPace = isPaced
       ? this.pacer.advance(this.position, millis * this.speed * this.catchUpFactor, defaultTarget)
       : null
-    const target = this.lastPace?.position ?? defaultTarget
-    if (this.lastPace !== null) this.sinceAction.millis = 0
-    const limit = Math.min(stop.at, session.branch.head)
-    this.position = Math.min(target, limit)
-    const previousCursor = session.cursor
-    session.goTo(Math.floor(this.position))
-    if (this.position >= stop.at && stop.at <= session.branch.head) this.halt(stop.reason)
-    if (this.lastPace !== null && session.cursor !== previousCursor) this.stopAtLastFrame()
-    this.stopReplayIfSettled()
-    return session.cursor !== previousCursor || !this.playing || (this.lastPace?.rate ?? 0) > 0
+    return this.lastPace?.position ?? defaultTarget
   }
 
   /** Returns the clock state for the next frame. `rate` is in microseconds per screen millisecond. */
@@ -264,11 +257,13 @@ export class Player {
     const isSkippingIdle =
       !this.isFreePlay && interval?.idle === true && interval.to.at - interval.from.at >= SKIP_MICROS
     const isRunning = this.playing && !this.isSuspended
-    const { lastPace } = this
+    const pace = isRunning ? this.lastPace : null
+    const rate = pace === null ? Math.max(teachingRate, minRate) : pace.rate * this.speed * this.catchUpFactor
+    const until = pace?.until ?? Math.min(end, session.branch.head)
     return {
       now,
-      rate: isRunning ? Math.max(teachingRate, minRate) : 0,
-      until: isRunning ? Math.max(now, Math.min(end, session.branch.head)) : now,
+      rate: isRunning ? rate : 0,
+      until: isRunning ? Math.max(now, until) : now,
       playing: this.playing,
       isSuspended: this.playing && this.isSuspended,
       mode: this.mode,
@@ -280,14 +275,7 @@ export class Player {
       stopped: this.stopped,
       isReplay: this.replay !== null,
       ...(session.attached?.isBehind(now) === true ? { isBehind: true } : {}),
-      ...(isRunning && lastPace !== null
-        ? {
-            pace: lastPace.label,
-            fraction: this.position - now,
-            rate: lastPace.rate * this.speed * this.catchUpFactor,
-            until: Math.max(now, lastPace.until),
-          }
-        : {}),
+      ...(pace === null ? {} : { pace: pace.label, fraction: this.position - now }),
     }
   }
 
@@ -297,9 +285,9 @@ export class Player {
   }
 
   /** Leaves the result of a walkthrough on screen during guided playback or a replay. */
-  private stopAtLastFrame(): void {
-    const holdsLastFrame = this.isGuided || this.replay !== null
-    if (!holdsLastFrame || !this.pacer.isAtLastFrame(this.position)) return
+  private stopAtWalkthroughEnd(): void {
+    const holdsResult = this.isGuided || this.replay !== null
+    if (!holdsResult || !this.pacer.isAtWalkthroughEnd(this.position)) return
     if (this.replay !== null) this.replay = { ...this.replay, hasSettled: true }
     this.halt('quiet')
   }
@@ -328,15 +316,12 @@ export class Player {
     return this.replay === null ? this.session.attached : null
   }
 
-  /**
-   * Returns true if the cursor is past the effects of all commands, so that only a new command can continue
-   * the story.
-   */
-  private isAtEndOfStory(): boolean {
+  /** Returns true if the cursor is past the effects of all commands. */
+  private isPastAllEffects(): boolean {
     const { branch, cursor } = this.session
     if (branch.commands.some(({ at }) => at > cursor)) return false
     return this.isQuiet(branch)
-      ? this.lastStoryEventAt() <= cursor
+      ? this.lastFollowedEventAt() <= cursor
       : (this.chapterEnd() ?? Infinity) <= cursor
   }
 
@@ -418,6 +403,7 @@ export class Player {
     if (trackedRemote !== null) return trackedRemote.minRate(this.position)
     if (!this.usesTeachingTime) return REAL_TIME_RATE
     if (!this.isFreePlay) return 0
+    // The ramp goes from 0 after one delay to 1 after two. Cubing it keeps messages readable at first.
     const rampProgress = Math.max(0, this.sinceAction.millis / ACCELERATION_DELAY_MILLIS - 1)
     return Math.min(this.idleRate, REAL_TIME_RATE * Math.min(1, rampProgress ** 3))
   }
@@ -425,6 +411,7 @@ export class Player {
   /** Speeds up walkthroughs, instead of skipping them, as an attached page falls behind its cluster. */
   private get catchUpFactor(): number {
     const remoteRate = this.trackedRemote?.minRate(this.position) ?? 0
+    // The factor rises steeply from 1, and reaches 3 when the page must play in real time to keep up.
     return 1 + 2 * Math.sqrt(remoteRate / REAL_TIME_RATE)
   }
 
@@ -446,11 +433,11 @@ export class Player {
     return idle && length >= SKIP_MICROS ? this.idleRate : rate
   }
 
-  /** Returns the next automatic stop: the end of the current chapter or of the story. */
+  /** Returns the next automatic stop: the end of the current chapter or of the scenario. */
   private nextStop(): { at: number; reason: ClockView['stopped'] } {
     const { session } = this
     const { branch, script, scenario } = session
-    if (this.isFreePlay) return { at: session.cursor + QUIET_END_MICROS, reason: 'end' }
+    if (this.isFreePlay) return { at: session.cursor + STOP_HORIZON_MICROS, reason: 'end' }
     const quietAt = this.chapterEnd()
     if (quietAt !== undefined) {
       const hasNextChapter = script.nextChapter(branch) !== undefined
@@ -462,9 +449,9 @@ export class Player {
       this.isQuiet(branch) &&
       scenario.chapters.some((chapter) => chapter.do.length > 0)
     ) {
-      return { at: Math.max(session.cursor, this.lastStoryEventAt()), reason: 'quiet' }
+      return { at: Math.max(session.cursor, this.lastFollowedEventAt()), reason: 'quiet' }
     }
-    return { at: session.cursor + QUIET_END_MICROS, reason: 'end' }
+    return { at: session.cursor + STOP_HORIZON_MICROS, reason: 'end' }
   }
 
   /**
@@ -475,8 +462,8 @@ export class Player {
     const { branch, script } = this.session
     const end = script.resultsOf(branch).at(-1)?.at
     if (end === undefined || !script.isIdle(branch)) return undefined
-    if (this.isQuiet(branch)) return Math.max(end, this.lastStoryEventAt(), this.session.cursor)
-    const timeoutAt = end + SETTLE_TIMEOUT_MICROS
+    if (this.isQuiet(branch)) return Math.max(end, this.lastFollowedEventAt(), this.session.cursor)
+    const timeoutAt = end + QUIET_TIMEOUT_MICROS
     return branch.head >= timeoutAt ? Math.max(timeoutAt, this.session.cursor) : undefined
   }
 
@@ -490,8 +477,8 @@ export class Player {
     return this.quietCache.isQuiet
   }
 
-  /** Returns the time of the last delivery or event that belongs to the story. */
-  private lastStoryEventAt(): number {
+  /** Returns the time of the last delivery or event that playback follows. */
+  private lastFollowedEventAt(): number {
     return this.session.branch.recording.lastFollowedAt
   }
 }

@@ -78,7 +78,9 @@ export class Pacer {
       ),
     )
     const pauses = cues.filter(({ from, until }) => from === position && until === position)
-    const pauseMillis = this.isAtLastFrame(position) ? 0 : Math.max(0, ...pauses.map((cue) => cue.millis))
+    const pauseMillis = this.isAtWalkthroughEnd(position)
+      ? 0
+      : Math.max(0, ...pauses.map((cue) => cue.millis))
     const pausedMillis = this.pause.at === position ? this.pause.millis : 0
     this.pause = { at: position, millis: pausedMillis + millis }
     if (this.pause.millis < pauseMillis) return { position, rate: 0, until: position, label: 'slowed' }
@@ -112,7 +114,7 @@ export class Pacer {
   }
 
   /** True if a walkthrough ends at this position and no other one continues after it. */
-  isAtLastFrame(position: number): boolean {
+  isAtWalkthroughEnd(position: number): boolean {
     const { walkthroughs } = this.follower.snapshotAt(Math.floor(position))
     return walkthroughs[0]?.overAt === position && !walkthroughs.some(canContinue)
   }
