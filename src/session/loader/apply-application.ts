@@ -28,8 +28,8 @@ import { extractFieldErrors, parseFieldPath, ResponseTracker } from './responses
 const COMMAND_TIMEOUT_MICROS = 120_000_000
 
 /**
- * Records the errors and ignored-field warnings of a response. Returns true if the apiserver accepted the
- * object.
+ * Records a response's errors, and its ignored-field warnings as assumptions (the report's list of what the
+ * simulation simplified). Returns true if the apiserver accepted the object.
  */
 function recordResponse(
   { object, origin }: LoadedObject,
@@ -63,14 +63,15 @@ function runApplyLine(
   const output = new CommandOutput(branch.recording, seq)
   const responses = new ResponseTracker(branch.recording, seq)
   const limit = branch.head + COMMAND_TIMEOUT_MICROS
-  const isFinished = (): boolean => {
+  /** Reads the new events and reports progress. Returns true once the command has finished. */
+  const pollCommand = (): boolean => {
     const previousCount = responses.byObject.size
     responses.update()
     if (responses.byObject.size > previousCount)
       onResponses(Math.min(objects.length, responses.byObject.size))
     return output.update()
   }
-  while (!isFinished() && branch.head < limit) session.simulate(limit, isFinished)
+  while (!pollCommand() && branch.head < limit) session.simulate(limit, pollCommand)
   session.goTo(branch.head)
   // An object has no response if its CRD was rejected or no apiserver is available, so fall back to kubectl's
   // stderr.
@@ -131,6 +132,7 @@ export function applyApplication(
     workloads: acceptedObjects.filter(({ object }) => isWorkload(object)).length,
     machines: application.machines,
     assumptions: notes.assumptions,
+    // The public API uses this name for errors.
     mistakes: notes.errors,
   }
 }

@@ -82,11 +82,14 @@ export function podSpecOf(object: JsonObject): JsonObject {
  */
 export function withValue(object: JsonObject, path: Path, value: Json | undefined): JsonObject {
   const replaceAt = (current: Json | undefined, [segment, ...rest]: Path): Json | undefined => {
+    // The path ends here.
     if (segment === undefined) return value
     const child = replaceAt(getField(current, segment), rest)
     if (isJsonArray(current))
       return current.map((item, index) => (index === segment ? (child ?? null) : item))
+    // A missing or scalar parent stays as it is.
     if (!isJsonObject(current)) return current
+    // An undefined child was either deleted or never existed.
     return child === undefined ? omitProperty(current, String(segment)) : { ...current, [segment]: child }
   }
   return getMap(replaceAt(object, path))

@@ -1,8 +1,8 @@
-// Reads the STATUS column of `kubectl get pods`, and numbers the summaries of a Pod's state.
+// Reads the STATUS column of `kubectl get pods`, and assigns a numeric code to each `PodSummary`.
 
 import type { PodSummary } from '../protocol/views.ts'
 
-/** `FleetPatch` encodes a summary as its index in this list. */
+/** The overview of a large cluster (`FleetPatch`) encodes a summary as its index in this list. */
 export const POD_SUMMARIES: readonly PodSummary[] = [
   'running',
   'unready',

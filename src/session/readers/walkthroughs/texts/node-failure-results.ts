@@ -1,4 +1,4 @@
-// The last frame of a node's failure: what became of the node's Pod, and the summary of the steps.
+// The result of a node's failure: what became of the node's Pod, and the summary of the steps.
 
 import { MONITOR_GRACE_MICROS } from '../../../../cluster/controllers/node-lifecycle/health.ts'
 import { MONITOR_PERIOD_MICROS } from '../../../../cluster/controllers/node-lifecycle/node-lifecycle.ts'
@@ -8,7 +8,8 @@ import type { Explanation, Plan } from '../plan.ts'
 import { countOf, joinSentences, toSeconds } from './phrases.ts'
 
 /**
- * Entries whose step didn't happen are dropped later.
+ * Builds the summary of the walkthrough. `view.ts` omits the entries whose step didn't happen. An entry has a
+ * mark (an icon or a badge) and a step ID: `B4` is step 4 of round B, and `4` is step 4 of a Pod's creation.
  * @param lastStep The last step of the replacement, if there is one.
  */
 export function buildLegend(

@@ -191,6 +191,7 @@ export class ObjectIndex {
     const object = createTrackedObject({ kind, namespace, name: objectName, owner, createdAt: request.at })
     object.requests.push(request)
     this.pendingCreates.set(request.seq, object)
+    // `requestedPod` needs no exemption here, because its walkthrough finds it by name.
     if (this.byUid.size >= MAX_OBJECTS && kind === 'Pod') return
     owner?.children.push(object)
     this.addOrigin(request.at, object, request.from === 'kubectl')
@@ -272,6 +273,7 @@ export class ObjectIndex {
   private addNotification(object: TrackedObject | undefined, message: Delivery, revision: number): void {
     if (object === undefined) return
     const isTrackedVersion = object.versions.some((version) => version.revision === revision)
+    // Every version of a Pod matters. A list response can deliver a tracked change in a later version.
     if (object.kind === 'Pod' || isTrackedVersion || message.type === 'response')
       object.notifications.push({ message, revision })
   }
@@ -310,13 +312,13 @@ export class ObjectIndex {
         this.byUid.get(event.uid)?.workEvents.push(event)
         return
       case 'reconcile': {
-        if (event.step === 'start' && event.fact.action === 'evict-pod')
-          this.findLatest('Pod', event.key)?.workEvents.push(event)
-        if (event.step !== 'start' || !POD_CREATING_ACTIONS.test(event.fact.action)) return
+        if (event.step !== 'start') return
+        const { action } = event.fact
+        if (action === 'evict-pod') this.findLatest('Pod', event.key)?.workEvents.push(event)
+        if (!POD_CREATING_ACTIONS.test(action)) return
         const object = this.findLatest(KIND_BY_CONTROLLER[event.controller] ?? '', event.key)
         object?.workEvents.push(event)
-        if (object !== undefined && event.fact.action !== 'scale-replica-set')
-          this.addOrigin(event.at, object, false)
+        if (object !== undefined && action !== 'scale-replica-set') this.addOrigin(event.at, object, false)
       }
     }
   }
@@ -354,7 +356,10 @@ function findControllerReference(metadata: ApiObject['metadata']) {
   return references.find((reference) => reference?.controller === true)
 }
 
-/** Excludes routine status updates, which would make the index grow while the cluster is idle. */
+/**
+ * Excludes a workload's deletion and status updates, and every kubelet write to a Ready Node. Most of these
+ * are routine, and would make the index grow while the cluster is idle.
+ */
 function isRelevantWrite(
   { kind, versions }: TrackedObject,
   { from, message }: Delivery<RequestMessage>,
@@ -371,7 +376,7 @@ function isRelevantPut({ kind, versions }: TrackedObject, value: ApiObject): boo
   if (kind === 'Node') return changesNodeHealth(stored, value)
   if (!WORKLOAD_KINDS.has(kind)) return true
   const generation = value.metadata?.generation
-  // Not every generation is indexed, so a mere status update can also differ from `stored` in its generation.
+  // Scale-downs aren't indexed, so a status update after one also has a newer generation than `stored`.
   const isAlreadyObserved = generation === value.status?.observedGeneration
   return generation !== stored.metadata?.generation && !isAlreadyObserved
 }
