@@ -53,7 +53,10 @@ async function openExperiment(source: ScenarioSource, seed?: number) {
   throw new CommandError('NoExperiment', { en: `${name} has no experiment`, 'zh-CN': `${name} 没有实验` })
 }
 
-/** Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job is invalid. */
+/**
+ * Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job's input is invalid, and
+ * with `AssertionFailure` if it names a benchmark cluster that doesn't exist.
+ */
 export async function createWork(job: Job): Promise<Work> {
   if (job.kind === 'rehearsal' || job.kind === 'rehearsal-plan')
     return (await import('./rehearsal-jobs.ts')).createRehearsalWork(job)

@@ -65,8 +65,9 @@ connectExperiments({
 export async function boot(startBackend: () => BackendConnection): Promise<ComponentType> {
   const urlParams = resolveInitialUrlParams()
   if (urlParams.language !== null) overrideSettings({ language: urlParams.language })
-  const isCoursePage = urlParams.progress || isStartPageUrl(urlParams)
-  const isSidePage = isCoursePage && (urlParams.teach || urlParams.test || urlParams.progress)
+  const isStartOrSidePage = urlParams.progress || isStartPageUrl(urlParams)
+  // The side pages are the teacher page, the self-test and the progress page.
+  const isSidePage = isStartOrSidePage && (urlParams.teach || urlParams.test || urlParams.progress)
   const isExerciseList = urlParams.exercises !== null && urlParams.exercise === null
   useMode.setState({
     view: urlParams.view,
@@ -100,7 +101,7 @@ export async function boot(startBackend: () => BackendConnection): Promise<Compo
         startBackend,
         async () => (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
       )
-    if (!isCoursePage) return showCluster(urlParams, startBackend())
+    if (!isStartOrSidePage) return showCluster(urlParams, startBackend())
     return isSidePage ? showSidePage(urlParams) : showStartPage(startBackend)
   }
   const page = showPage()
@@ -135,7 +136,7 @@ async function showCluster(urlParams: PageUrlParams, connection: BackendConnecti
   if (urlParams.attached) return loadApp(urlParams)
   void prefetchAfter(opened)
   window.addEventListener('popstate', openPastedLink)
-  // The drop handler can't tell that this is an exercise until its files have loaded, so don't install it.
+  // Exercises get no drop handlers, which can't recognize an exercise until its files have loaded.
   if (urlParams.exercise === null && urlParams.incident === null) installDropHandlers()
   if (!urlParams.embed) recordProgress()
   return loadApp(urlParams)
@@ -259,6 +260,7 @@ function openPastedLink(): void {
   if (isAnchor) return
   // The Lab may have replaced the start page without a reload, and the Back button must return there.
   const isOtherPage = urlParams.exercise !== null || urlParams.incident !== null || isStartPageUrl(urlParams)
+  // A plain reload restores the saved session, whereas `reloadWith(null)` lets the shared link replace it.
   if (isOtherPage) return urlParams.shared === null ? window.location.reload() : reloadWith(null)
   if (urlParams.shared === null) return
   openAndReport(toOpenOptions({ ...urlParams, position: null }, DEFAULT_SCENARIO))
@@ -310,7 +312,9 @@ async function openExercise(urlParams: PageUrlParams): Promise<void> {
     componentsPromise.then(() => useExerciseText.setState({ text })),
   ])
   // The user waits until the incident's scripts have run, and prefetching would slow them down.
-  if (text.incident !== null) markUrgent(waitForView(({ practice }) => practice?.incident !== null))
+  // The wait also ends if the exercise is no longer open.
+  if (text.incident !== null)
+    markUrgent(waitForView(({ practice }) => practice === null || practice.incident !== null))
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
   if (isRestored || urlParams.shared !== null) await call('play', { speed: 1, mode: 'real' })
   // Without an introduction, go straight to the first step. Incidents (troubleshooting exercises) are
@@ -409,8 +413,8 @@ function getResumePosition(urlParams: PageUrlParams): Pick<OpenOptions, 'positio
   if (scenario === null || embed || present || hasOverrides) return {}
   const lesson = findLesson(scenario)
   const lessonStep = lesson === undefined ? 1 : getResumeStep(lesson, useProgress.getState())
-  const step = lesson?.lastMilestones[lessonStep - 1]
-  return lessonStep === 1 || step === undefined ? {} : { position: { step } }
+  const milestone = lesson?.lastMilestones[lessonStep - 1]
+  return lessonStep === 1 || milestone === undefined ? {} : { position: { step: milestone } }
 }
 
 /**

@@ -7,13 +7,13 @@ import { ASPECTS } from './observation.ts'
 import type { RecordedLines, RecordedStory } from './recording.ts'
 import { isQuestion, LOST_REQUESTS_SUFFIX } from './timed-runner.ts'
 
-/** `times` compares the timing of rows, and `counts` compares Event counts. */
-export const TOPICS = [...ASPECTS, 'times', 'counts', 'measures'] as const
-export type Topic = (typeof TOPICS)[number]
+/** A difference is in the lines of an `Aspect`, the timing of rows, the counts of Events, or a measure. */
+const CATEGORIES = [...ASPECTS, 'times', 'counts', 'measures'] as const
+export type Category = (typeof CATEGORIES)[number]
 
 export interface Difference {
   readonly story: string
-  readonly topic: Topic
+  readonly category: Category
   /** For example, `only real: web 0/1 Error 1`. */
   readonly description: string
   /** The real and simulated values if the difference is numeric, or else an empty string. */
@@ -21,8 +21,8 @@ export interface Difference {
 }
 
 /** The tolerance is 2 (seconds or Events) or 20%, whichever is larger. */
-const isWithinTolerance = (real: number, ours: number): boolean =>
-  Math.abs(ours - real) <= Math.max(2, 0.2 * real)
+const isWithinTolerance = (reference: number, value: number): boolean =>
+  Math.abs(value - reference) <= Math.max(2, 0.2 * reference)
 
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)
@@ -72,26 +72,26 @@ function findMisorderedRows({ stable }: RecordedLines, ours: ObservedLines): rea
 export const findComparableValues = ({ stable }: RecordedLines, ours: ObservedLines) =>
   Object.entries(stable).flatMap(([line, real]) => {
     const ourValue = ours.get(line) ?? null
-    const realRunsAgree = isWithinTolerance(Math.max(...real), Math.min(...real))
+    const realRunsAgree = real.length > 0 && isWithinTolerance(Math.max(...real), Math.min(...real))
     return ourValue !== null && realRunsAgree ? [{ line, real, ourValue }] : []
   })
 
 export function compareStory(story: string, real: RecordedStory, ours: Observation): readonly Difference[] {
-  const toDifferences = (topic: Topic, lines: readonly string[]) =>
-    lines.map((description) => ({ story, topic, description, values: '' }))
-  const compareValues = (topic: Topic, aspect: Aspect) =>
+  const toDifferences = (category: Category, lines: readonly string[]) =>
+    lines.map((description) => ({ story, category, description, values: '' }))
+  const compareValues = (category: Category, aspect: Aspect) =>
     findComparableValues(real[aspect], ours.lines[aspect])
       .filter(({ real: values, ourValue }) => !values.some((value) => isWithinTolerance(value, ourValue)))
       .map(({ line, real: values, ourValue }) => ({
         story,
-        topic,
+        category,
         description: line,
         values: `real ${values}, ours ${ourValue}`,
       }))
   const measureDifferences = Object.entries(real.measures).flatMap(([description, values]): Difference[] => {
     const ourValues = (ours.measures[description] ?? []).map(Math.round)
     if (isMeasureWithinTolerance(description, median(values), median(ourValues))) return []
-    return [{ story, topic: 'measures', description, values: `real ${values}, ours ${ourValues}` }]
+    return [{ story, category: 'measures', description, values: `real ${values}, ours ${ourValues}` }]
   })
   return [
     ...ASPECTS.flatMap((aspect) =>
@@ -104,8 +104,8 @@ export function compareStory(story: string, real: RecordedStory, ours: Observati
   ]
 }
 
-export const formatDifference = ({ story, topic, description, values }: Difference): string =>
-  `${story} ${topic} ${description}${values === '' ? '' : ` (${values})`}`
+export const formatDifference = ({ story, category, description, values }: Difference): string =>
+  `${story} ${category} ${description}${values === '' ? '' : ` (${values})`}`
 
 export const isKnownDifference = (difference: Difference): boolean =>
   KNOWN_NODE_DIFFERENCES.some(({ pattern }) => pattern.test(formatDifference(difference)))

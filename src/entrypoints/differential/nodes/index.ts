@@ -33,7 +33,7 @@ const findTimeouts = (recording: Recording): readonly string[] =>
 
 function formatSummary(agreement: ComparisonStats, measures: ComparisonStats): string {
   const agreementTexts = Object.entries(agreement).map(
-    ([topic, [count, total]]) => `${topic} ${count} of ${total}`,
+    ([category, [count, total]]) => `${category} ${count} of ${total}`,
   )
   const measureLines = Object.entries(measures).map(
     ([name, [real, ours]]) => `\n      ${name}: real ${real}, ours ${ours}`,

@@ -58,9 +58,9 @@ export async function filterReproducible(
   for (let seed = firstSeed + 1; seed <= firstSeed + RETRY_SEED_COUNT && remaining.length > 0; seed++) {
     const stories = library.stories.filter(({ name }) => remaining.some(({ story }) => story === name))
     const rerunDifferences = (await runSimulated({ ...library, stories }, recording, seed)).differences
-    remaining = remaining.filter(({ story, topic, description }) =>
+    remaining = remaining.filter(({ story, category, description }) =>
       rerunDifferences.some(
-        (other) => other.story === story && other.topic === topic && other.description === description,
+        (other) => other.story === story && other.category === category && other.description === description,
       ),
     )
   }

@@ -2,7 +2,7 @@
 // differences are counted like any others.
 import type { ComparisonStats } from '../comparison.ts'
 import type { StoryLibrary } from '../stories/story.ts'
-import type { Topic } from './compare.ts'
+import type { Category } from './compare.ts'
 import { findComparableValues, median } from './compare.ts'
 import type { Recording } from './recording.ts'
 import type { SimulatedRun } from './simulated-runs.ts'
@@ -32,9 +32,9 @@ export function computeStatistics(results: readonly LibraryResult[]) {
     }),
   )
   const singleNodeStories = stories.filter(({ nodes }) => nodes === 1)
-  const countAgreement = (targetTopic: Topic): readonly [number, number] => {
+  const countAgreement = (targetCategory: Category): readonly [number, number] => {
     const matchingStories = singleNodeStories.filter(({ differences }) =>
-      differences.every(({ topic }) => topic !== targetTopic),
+      differences.every(({ category }) => category !== targetCategory),
     )
     return [matchingStories.length, singleNodeStories.length]
   }
@@ -42,7 +42,7 @@ export function computeStatistics(results: readonly LibraryResult[]) {
     findComparableValues(real.rows, simulated.lines.rows),
   )
   const timingDifferences = singleNodeStories.flatMap(({ differences }) =>
-    differences.filter(({ topic }) => topic === 'times'),
+    differences.filter(({ category }) => category === 'times'),
   )
   const measures: ComparisonStats = Object.fromEntries(
     stories.flatMap(({ name, real, simulated }) =>
