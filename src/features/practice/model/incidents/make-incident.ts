@@ -8,21 +8,20 @@ import { applyVariations, decodeFile } from './variations.ts'
 
 /** @param folders the files of each folder returned by `chooseIncident`, in the same order */
 export function makeIncident(
-  { order, number }: IncidentRequest,
+  { order: catalog, number }: IncidentRequest,
   folders: readonly FolderFiles[],
 ): FolderFiles {
   const random = createSeededRandom(number)
+  // Combined incidents share a setup, so both must get the same choice from the catalog's variations.
   const sharedRandomValue = random()
-  const [first = {}, second] = folders.map((files) => {
+  const randomize = (files: FolderFiles): FolderFiles => {
     // `varies` lists the incident's alternative values.
     const incidentVariations: IncidentVariations =
       JSON.parse(decodeFile(files['index.json'])).incident.varies ?? {}
-    return applyVariations(
-      applyVariations(files, incidentVariations, random()),
-      order.varies,
-      sharedRandomValue,
-    )
-  })
+    const variedFiles = applyVariations(files, incidentVariations, random())
+    return applyVariations(variedFiles, catalog.varies, sharedRandomValue)
+  }
+  const [first = {}, second] = folders.map(randomize)
   return second === undefined ? first : combineIncidents(first, second)
 }
 

@@ -32,7 +32,7 @@ export function computeLossRatio(
   { seconds }: Pick<ServiceTraffic, 'seconds'>,
   now: number,
 ): LossRatio | null {
-  // Skip the latest second, because timeouts are detected one second later.
+  // Skip the second in progress, because timeouts are detected one second later.
   const lastCompleteSecond = Math.floor(now / 1_000_000) - 1
   const buckets = seconds.filter(
     ({ second }) => second > lastCompleteSecond - WINDOW_SECONDS && second <= lastCompleteSecond,

@@ -30,11 +30,10 @@ export function compareDisruptions(
   const rowsAfter = fixedReport === undefined ? [] : buildRows(fixedReport, components)
   const hasFinding = (row: Row | undefined): boolean =>
     row?.runs.some((run) => isCausedBy(run, finding)) === true
-  return buildRows(
-    report,
-    components,
-    (a, b) => Number(isCausedBy(b, finding)) - Number(isCausedBy(a, finding)),
-  )
+  // This chooses the run that represents a row, whereas `compareRows` orders the rows.
+  const preferRunsWithFinding = (a: RehearsalResult, b: RehearsalResult): number =>
+    Number(isCausedBy(b, finding)) - Number(isCausedBy(a, finding))
+  return buildRows(report, components, preferRunsWithFinding)
     .toSorted(compareRows)
     .map((before) => ({ before, after: rowsAfter.find(({ key }) => key === before.key) }))
     .filter(
@@ -104,9 +103,9 @@ function findWorst(
 }
 
 /**
- * Returns the case to show as "before the fix". This is the finding's first consequence, unless its Service
- * is outside `components`. In that case, it is the worst run in which they fail for the same cause.
- * @param components The parts of the application that are being compared.
+ * Returns the case to show as "before the fix": the run and Service that the finding affects most. If that
+ * Service is outside `components`, returns the worst run in which the same cause affects a component.
+ * @param components The compared parts of the application, each with workloads (`subjects`) and Services.
  */
 export function findWorstBefore(
   { rehearsals }: RehearsalReport,
