@@ -1,5 +1,5 @@
 // Computes the route of a request through the grid, along arrows (from a caller to a Service) and wires
-// (from a Service to its Pods). A line key identifies the grid row of a workload or Service.
+// (from a Service to its Pods). `Grid.lineKeyById` gives the key of the row that holds a Pod or Service.
 
 import type { RequestView } from '../../../session/protocol/views.ts'
 import type { Route } from '../../drawing/shapes/geometry.ts'
@@ -33,17 +33,19 @@ export function getRequestRoute(
   { pod, service, via, to }: RequestView,
   uidOf: (pod: string) => string | undefined,
 ): Route {
-  const lineOfPod = (id: string | undefined): string | undefined => grid.lineKeyById[uidOf(id ?? '') ?? '']
+  const findUid = (id: string | undefined): string | undefined => (id === undefined ? undefined : uidOf(id))
+  const findRowKey = (uid: string | undefined): string | undefined =>
+    uid === undefined ? undefined : grid.lineKeyById[uid]
   // `via` is the proxy that forwarded the request, if there is one.
-  const firstPod = (via ?? to)?.pod
-  const entryLine = lineOfPod(firstPod) ?? grid.lineKeyById[service]
-  const connections = [getConnectionPoints(grid, lineOfPod(pod) ?? CLIENTS, entryLine, uidOf(firstPod ?? ''))]
+  const entryUid = findUid((via ?? to)?.pod)
+  const entryRow = findRowKey(entryUid) ?? grid.lineKeyById[service]
+  const callerRow = findRowKey(findUid(pod)) ?? CLIENTS
+  const connections = [getConnectionPoints(grid, callerRow, entryRow, entryUid)]
   if (via !== undefined && to !== null) {
-    const directArrow = grid.arrows.find(
-      ({ pods }) => pods[0] === (uidOf(via.pod) ?? '') && pods[1] === uidOf(to.pod),
-    )
+    const targetUid = uidOf(to.pod)
+    const directArrow = grid.arrows.find(({ pods }) => pods[0] === (entryUid ?? '') && pods[1] === targetUid)
     connections.push(
-      directArrow?.points ?? getConnectionPoints(grid, entryLine ?? '', lineOfPod(to.pod), uidOf(to.pod)),
+      directArrow?.points ?? getConnectionPoints(grid, entryRow ?? '', findRowKey(targetUid), targetUid),
     )
   }
   return connections.filter(({ length }) => length > 1)

@@ -234,10 +234,12 @@ function CommandAside({ command }: { readonly command: CommandView }) {
   const texts = useTexts().kubectl
   const formatClock = useClockFormatter()
   // Lessons already play their commands slowly, and large clusters (`fleet`) don't support slow motion.
-  const canReplay = useView(({ lesson, fleet }) => fleet === null && lesson?.isOffScript !== false)
+  const canReplay = useView(({ lesson, fleet }) => fleet === null && (lesson === null || lesson.isOffScript))
+  // The output reports a change, such as "scaled", and doesn't come from a command like `logs` or `run --rm`.
+  const hasChangedCluster = command.confirmsChange === true && !isOutputOnly(command.line)
   return (
     <span className="terminal-aside">
-      {canReplay && command.confirmsChange === true && !isOutputOnly(command.line) ? (
+      {canReplay && hasChangedCluster ? (
         <Button variant="plain" className="terminal-replay" onClick={() => replayCommand(command)}>
           <svg viewBox="0 0 16 16" width="13" height="13" aria-hidden="true">
             <path d="M2.500 2.500v4h4M2.800 6.300A5.500 5.500 0 1 1 2.600 9" />
