@@ -41,10 +41,12 @@ function useEntries(since: number): readonly Entry[] {
   const visibleCount = useView(({ clock }) => abortedLines.filter(({ at }) => at <= clock.now).length)
   return useMemo(
     () =>
-      [...commands.filter(({ at }) => at > clearedUntil), ...abortedLines.slice(0, visibleCount)].toSorted(
-        (a, b) => a.at - b.at,
-      ),
-    [commands, abortedLines, visibleCount, clearedUntil],
+      [
+        ...commands.filter(({ at }) => at > clearedUntil),
+        // Clearing deletes the aborted lines, so only `since` applies to them.
+        ...abortedLines.slice(0, visibleCount).filter(({ at }) => at >= since),
+      ].toSorted((a, b) => a.at - b.at),
+    [commands, abortedLines, visibleCount, clearedUntil, since],
   )
 }
 
