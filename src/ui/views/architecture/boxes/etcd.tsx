@@ -56,9 +56,9 @@ function hasPersistedCurrentWrite(view: View, member: string): boolean {
   const { verb, object, beginsAt } = selectTrail(view).currentStep ?? {}
   if (verb !== 'store' || object == null || beginsAt == null || view.diagram.members[member]?.up !== true)
     return false
+  const objectId = `${object.namespace}/${object.name}`
   const write = Object.values(view.diagram.proposals).findLast(
-    ({ objectRef, at }) =>
-      at >= beginsAt && objectRef?.kind === object.kind && objectRef.object.endsWith(`/${object.name}`),
+    ({ objectRef, at }) => at >= beginsAt && objectRef?.kind === object.kind && objectRef.object === objectId,
   )
   return write?.copies[member]?.persistedAt != null
 }
