@@ -7,7 +7,7 @@ import type { View } from './view.ts'
 export interface ApiErrors {
   /** The clients whose last response was a 401, received since `repairedAt`. */
   readonly unauthorized: readonly string[]
-  /** True if etcd rejected a write for lack of space and no put has succeeded since. */
+  /** True after etcd rejects a write for lack of space, until a put succeeds or `disk-full` heals. */
   readonly isEtcdFull: boolean
   /**
    * The time at which a fault last healed or a machine came back up, in microseconds. Earlier errors may be
@@ -26,7 +26,9 @@ function reduceErrors(errors: ApiErrors, event: TraceEvent): ApiErrors {
     return errors.isEtcdFull && event.op === 'put' ? { ...errors, isEtcdFull: false } : errors
   if ((event.type === 'fault' || event.type === 'host') && !isMessage(event)) {
     const isRepair = event.step === 'healed' || event.step === 'up'
-    return isRepair ? { unauthorized: [], isEtcdFull: false, repairedAt: event.at } : errors
+    if (!isRepair) return errors
+    const freesSpace = event.type === 'fault' && event.fault === 'disk-full'
+    return { unauthorized: [], isEtcdFull: errors.isEtcdFull && !freesSpace, repairedAt: event.at }
   }
   if (event.type !== 'response' || !isMessage(event)) return errors
   const { status, body } = (event.message as ResponseMessage).response
