@@ -128,6 +128,18 @@ test('a custom resource is applied after its CRD, even a large one, and an image
   expect(replayed.replay).toEqual({ history: 'same', skipped: [] })
 })
 
+test('a rejected CRD is reported again when it is reapplied', async () => {
+  const schema = { openAPIV3Schema: { type: 'object' } }
+  const versions = [{ name: 'v1', served: true, storage: true, schema }]
+  const names = { kind: 'Widget', plural: 'widgets' }
+  const spec = { group: 'example.com', scope: 'Namespaced', names, versions }
+  const crd = object('CustomResourceDefinition', 'wrong.example.com', { spec }, 'apiextensions.k8s.io/v1')
+  const files = { 'app.yaml': toManifestYaml(crd, workload('web')) }
+  const { client, report } = await openApplication(files)
+  expect(report.objects).toBe(1)
+  expect(await client.call('applyApplication', files)).toMatchObject({ objects: 1 })
+})
+
 test('files without any object leave the cluster unchanged', async () => {
   const { client } = await openApplication({ 'app.yaml': toManifestYaml(workload('web')) })
   const before = await client.call('digest')

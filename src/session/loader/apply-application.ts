@@ -6,6 +6,7 @@ import { VITRINE_WARNING_PREFIX } from '../../cluster/api/ignored-fields.ts'
 import { parseWarningHeader } from '../../cluster/client/transport.ts'
 import { deepEqual } from '../../simulator/json.ts'
 import { nameOf } from '../../tools/shared/fields.ts'
+import type { SessionCommand } from '../commands/commands.ts'
 import { CommandOutput } from '../history/command-output.ts'
 import type { ApplicationReport } from '../protocol/application-report.ts'
 import type { Session } from '../session.ts'
@@ -86,19 +87,27 @@ function runApplyLine(
   })
 }
 
+// cache: the CRD commands whose objects were all accepted. After a miss, the CRDs are applied again.
+const acceptedCrdCommands = new WeakSet<SessionCommand>()
+
+/** Returns the commands up to the cursor that mention CRDs, as every CRD batch does in its `kubectl wait`. */
+const listCrdCommands = ({ actions, cursor }: Session): readonly SessionCommand[] =>
+  actions
+    .filter(({ at, command }) => at <= cursor && command.do === 'kubectl' && /\bcrds?\b/.test(command.line))
+    .map(({ command }) => command)
+
 /**
- * Returns true if the line would reapply the same CRDs. CRDs are large and rarely edited, so they are
- * recorded in the history only once.
+ * Returns true if the latest CRD commands successfully applied the same CRDs as `lines`. CRDs are large and
+ * rarely edited, so skipping them keeps the history small.
  */
-const isAlreadyApplied = (
-  { actions, cursor }: Session,
-  { hasOnlyDefinitions, line, files }: ApplyLine,
-): boolean => {
-  // The command line of a CRD batch always mentions `crd`, in its `kubectl wait` command.
-  const lastCrdCommand = actions.findLast(
-    ({ at, command }) => at <= cursor && command.do === 'kubectl' && /\bcrds?\b/.test(command.line),
-  )
-  return hasOnlyDefinitions && deepEqual(lastCrdCommand?.command, { do: 'kubectl', line, files })
+function areCrdsApplied(session: Session, lines: readonly ApplyLine[]): boolean {
+  const crdLines = lines.filter(({ hasOnlyDefinitions }) => hasOnlyDefinitions)
+  const latestCommands = listCrdCommands(session).slice(-crdLines.length)
+  return crdLines.every(({ line, files }, index) => {
+    const command = latestCommands[index]
+    if (command === undefined || !acceptedCrdCommands.has(command)) return false
+    return deepEqual(command, { do: 'kubectl', line, files })
+  })
 }
 
 /**
@@ -119,13 +128,18 @@ export function applyApplication(
     ...buildDevicePatchLines(application.devices),
     ...buildApplyLines(application.objects, notes),
   ]
+  const skipsCrds = areCrdsApplied(session, lines)
   const acceptedObjects = lines.flatMap((line) => {
     const previousCount = processedCount
     processedCount += line.objects.length
-    if (isAlreadyApplied(session, line)) return line.objects
-    return runApplyLine(session, line, kinds, notes, (count) =>
+    if (line.hasOnlyDefinitions && skipsCrds) return line.objects
+    const objects = runApplyLine(session, line, kinds, notes, (count) =>
       onProgress((previousCount + count) / application.objects.length),
     )
+    const crdCommand = line.hasOnlyDefinitions ? listCrdCommands(session).at(-1) : undefined
+    const isAccepted = objects.length === line.objects.length
+    if (crdCommand !== undefined && isAccepted) acceptedCrdCommands.add(crdCommand)
+    return objects
   })
   return {
     objects: acceptedObjects.length,
