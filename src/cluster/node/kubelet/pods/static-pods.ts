@@ -39,13 +39,21 @@ const RETRY_DELAY = seconds(5)
  */
 const RETRYABLE_CODES: readonly (number | undefined)[] = [0, 403, 404, 500, 503, 504]
 
+/** A static Pod's UID has 32 hexadecimal digits, in blocks of eight. */
+const UID_HASH_BLOCKS = 4
+
 export interface MirrorPodError {
+  readonly operation: 'creating' | 'deleting'
   /** Empty if the apiserver didn't respond. */
   readonly text: string
   readonly isRetryable: boolean
 }
 
-const toMirrorPodError = ({ code, message }: Pick<Status, 'code' | 'message'>): MirrorPodError => ({
+const toMirrorPodError = (
+  operation: MirrorPodError['operation'],
+  { code, message }: Pick<Status, 'code' | 'message'>,
+): MirrorPodError => ({
+  operation,
   text: code === 0 ? '' : (message ?? ''),
   isRetryable: RETRYABLE_CODES.includes(code),
 })
@@ -123,7 +131,7 @@ function decodeStaticPod(
   if ('error' in decoded) return parseError(decoded.error)
   const { metadata: manifestMetadata, spec } = asApiObject<Partial<Pod>>(decoded.object)
   // The hash is the Pod's UID, so any edit of the manifest replaces the Pod.
-  const hash = hashText(node + path + JSON.stringify(document), 4)
+  const hash = hashText(node + path + JSON.stringify(document), UID_HASH_BLOCKS)
   const configAnnotations = {
     'kubernetes.io/config.hash': hash,
     'kubernetes.io/config.seen': formatTime(context.clock),
@@ -191,13 +199,13 @@ export function* alignMirrors(
     const options = { gracePeriodSeconds: 0, preconditions: { uid } }
     const deleteResult = yield* api.delete(PODS, namespace, name, options)
     if (!deleteResult.ok && !failedWith(deleteResult, 'NotFound') && !failedWith(deleteResult, 'Conflict'))
-      errors.push(toMirrorPodError(deleteResult.status))
+      errors.push(toMirrorPodError('deleting', deleteResult.status))
   }
   for (const pod of desiredPods) {
     if (mirroredUids.has(pod.metadata.uid)) continue
     const createResult = yield* api.create(PODS, buildMirrorPod(pod, node))
     if (!createResult.ok && !failedWith(createResult, 'AlreadyExists'))
-      errors.push(toMirrorPodError(createResult.status))
+      errors.push(toMirrorPodError('creating', createResult.status))
   }
   return errors
 }
@@ -214,8 +222,8 @@ export function handleMirrorPodErrors(
   errors: readonly MirrorPodError[],
   context: Context,
 ): void {
-  for (const { text: message } of errors) {
-    const text = `"Failed creating a mirror pod" err=${JSON.stringify(message)}`
+  for (const { operation, text: message } of errors) {
+    const text = `"Failed ${operation} a mirror pod" err=${JSON.stringify(message)}`
     if (message !== '')
       writeJournal(state, { severity: 'E', sourceLocation: 'mirror_client.go:139', text }, context)
   }
