@@ -62,6 +62,7 @@ function processDependencyEnabled(chart: Chart, userValues: GoMap, path: string)
     .map((entry) => entry.chart)
   return {
     ...chart,
+    metadata: { ...chart.metadata, dependencies: declaredDependencies.filter(isEnabled) },
     dependencies: [...undeclaredSubcharts, ...enabledSubcharts].map((subchart) =>
       processDependencyEnabled(subchart, values, `${path}${subchart.name}.`),
     ),
@@ -89,11 +90,13 @@ function processImportValues(chart: Chart): Chart {
           ? [`exports.${importSpec}`, '.']
           : [getString(importSpec, 'child'), getString(importSpec, 'parent')]
       const childValues = valueAt(values, `${name}.${child}`)
+      // This adds to `imported`, where earlier imports take precedence.
       if (isGoMap(childValues)) coalesceTables(imported, pathToMap(parent, cloneValues(childValues)), false)
     }
-  return Object.keys(imported).length === 0
-    ? resolvedChart
-    : { ...resolvedChart, values: coalesceTables(values, imported, false) }
+  if (Object.keys(imported).length === 0) return resolvedChart
+  // The parent's values take precedence over imported ones.
+  coalesceTables(values, imported, false)
+  return { ...resolvedChart, values }
 }
 
 /** Nests a map under a path, so `a.b` produces `{a: {b: …}}`. */
