@@ -138,3 +138,9 @@ test('a sidecar needs a request, but an ordinary init container does not', () =>
     error: 'missing request for cpu in container proxy of Pod p0',
   })
 })
+
+test('resources other than CPU and memory have no metrics', () => {
+  expect(calculateForLoad({ ...TARGET_100M, resource: 'ephemeral-storage' }, [['ready', 10]])).toEqual({
+    error: 'did not receive metrics for targeted pods (pods might be unready)',
+  })
+})

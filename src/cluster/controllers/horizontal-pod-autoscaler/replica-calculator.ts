@@ -66,7 +66,9 @@ export function calculateReplicas(
   const podRequests = calculatePodRequests(target, pods)
   if ('error' in podRequests) return podRequests
   const includedUsage = new Map([...usage].filter(([uid]) => groups.ready.has(uid)))
-  if (includedUsage.size === 0)
+  // The resource metrics API reports only CPU and memory.
+  const isMeasured = resource === 'cpu' || resource === 'memory'
+  if (!isMeasured || includedUsage.size === 0)
     return { error: 'did not receive metrics for targeted pods (pods might be unready)' }
   if ([...includedUsage.keys()].every((uid) => podRequests.get(uid) === 0))
     return { error: 'no metrics returned matched known pods' }
