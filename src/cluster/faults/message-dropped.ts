@@ -22,8 +22,8 @@ export const messageDropped: Fault = {
     if (inventory.isInFlight?.(messageSeq) === false) {
       const inFlightIds = formatNames(inventory.messagesInFlight?.() ?? [])
       return rejectFault(
-        `no message ${messageSeq} is in flight: it has arrived, was lost, or was never sent; in flight: ${inFlightIds}`,
-        `消息 ${messageSeq} 不在途中：它已送达、已丢失或从未发出；在途的有 ${inFlightIds}`,
+        `no message ${messageSeq} is in flight: it has arrived, was lost, or was never sent; in flight: ${inFlightIds.en}`,
+        `消息 ${messageSeq} 不在途中：它已送达、已丢失或从未发出；在途消息：${inFlightIds['zh-CN']}`,
       )
     }
     return { ok: true, primitives: [{ op: 'drop', message: messageSeq }], heal: [] }

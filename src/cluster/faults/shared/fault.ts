@@ -3,6 +3,7 @@
 // parameters.
 import type { FaultPrimitive } from '../../../simulator/fault-primitives.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { HostName, ProcessId } from '../../../simulator/process.ts'
 import { hostName, processId } from '../../../simulator/process.ts'
 
@@ -131,10 +132,11 @@ export const rejectFault = (en: string, chinese: string): FaultRejection => ({
 const MAX_LISTED = 12
 
 /** Joins names for an error message, truncating after `MAX_LISTED`. */
-export function formatNames(names: readonly (string | number)[], emptyText = 'none'): string {
-  if (names.length === 0) return emptyText
-  const omittedCount = names.length - MAX_LISTED
-  return names.slice(0, MAX_LISTED).join(', ') + (omittedCount > 0 ? ` and ${omittedCount} more` : '')
+export function formatNames(names: readonly (string | number)[]): LocalizedText {
+  if (names.length === 0) return text('none', '无')
+  const list = names.slice(0, MAX_LISTED).join(', ')
+  if (names.length <= MAX_LISTED) return text(list, list)
+  return text(`${list} and ${names.length - MAX_LISTED} more`, `${list} 等 ${names.length} 个`)
 }
 
 export function findHost(inventory: ClusterInventory, target: string): HostName | undefined {
@@ -159,21 +161,27 @@ export function resolveProcessTarget(
     candidates.find(({ id }) => id === target) ??
     candidates.find(({ host, kind }) => host === target && kind === kinds[0])
   if (match !== undefined) return { ok: true, process: processId(match.id) }
-  const names = candidates.map(({ id }) => id)
+  const names = formatNames(candidates.map(({ id }) => id))
   return rejectFault(
-    `${name} applies to ${formatNames(names)}, not to "${target}"`,
-    `${name} 只能用于 ${formatNames(names)}，不能用于 "${target}"`,
+    `${name} applies to ${names.en}, not to "${target}"`,
+    `${name} 只能用于 ${names['zh-CN']}，不能用于 "${target}"`,
   )
 }
 
 export function rejectUnknownHost({ hosts }: ClusterInventory, target: string): FaultRejection {
   const names = formatNames(hosts.map(({ name }) => name))
-  return rejectFault(`no host "${target}"; there are ${names}`, `没有主机 "${target}"；可选值：${names}`)
+  return rejectFault(
+    `no host "${target}"; there are ${names.en}`,
+    `没有主机 "${target}"；可选值：${names['zh-CN']}`,
+  )
 }
 
 export function rejectUnknownProcess({ processes }: ClusterInventory, target: string): FaultRejection {
   const names = formatNames(processes.map(({ id }) => id))
-  return rejectFault(`no process "${target}"; there are ${names}`, `没有进程 "${target}"；可选值：${names}`)
+  return rejectFault(
+    `no process "${target}"; there are ${names.en}`,
+    `没有进程 "${target}"；可选值：${names['zh-CN']}`,
+  )
 }
 
 /**

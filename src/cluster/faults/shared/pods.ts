@@ -18,15 +18,16 @@ export function resolvePodTarget(inventory: ClusterInventory, target: string): P
   if (pod === undefined) {
     const names = formatNames(inventory.podNames?.() ?? [])
     return rejectFault(
-      `no Pod "${namespace}/${name}" is on any node; there are ${names}`,
-      `没有节点运行 Pod "${namespace}/${name}"；可选值：${names}`,
+      `no Pod "${namespace}/${name}" is on any node; there are ${names.en}`,
+      `没有节点运行 Pod "${namespace}/${name}"；可选值：${names['zh-CN']}`,
     )
   }
   if (container === undefined) return { ok: true, pod, containers: pod.runningContainers }
   if (pod.runningContainers.includes(container)) return { ok: true, pod, containers: [container] }
+  const names = formatNames(pod.runningContainers)
   return rejectFault(
-    `no container "${container}" runs in ${namespace}/${name}; there are ${formatNames(pod.runningContainers)}`,
-    `${namespace}/${name} 中没有运行容器 "${container}"；可选值：${formatNames(pod.runningContainers)}`,
+    `no container "${container}" runs in ${namespace}/${name}; there are ${names.en}`,
+    `${namespace}/${name} 中没有运行容器 "${container}"；可选值：${names['zh-CN']}`,
   )
 }
 
