@@ -22,6 +22,7 @@ export const disruptionController: Controller = {
       if (type !== 'delete') tools.enqueue(objectKey(object))
       return
     }
+    // As upstream, a relabeled Pod doesn't requeue the budget that it has left.
     for (const budget of tools.list(DISRUPTION_BUDGETS)) {
       if (budget.metadata.namespace !== object.metadata.namespace) continue
       if (selectorMatches(selectorFromObject(budget.spec.selector), object.metadata.labels))

@@ -49,5 +49,6 @@ function buildResourceRef({
   if (version === undefined) return null
   const { plural: resource, kind } = names
   const namespaced = scope === 'Namespaced'
+  // `cachedAs` omits the version, so that the informer keeps its objects when the version changes.
   return Object.freeze({ group, version, resource, kind, namespaced, cachedAs: `${resource}.${group}` })
 }
