@@ -14,13 +14,13 @@ const tagClickableElements = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const kinds = new Map<string, Element>()
     const elements = document.querySelectorAll(
-      'button, select, summary, input[type="checkbox"], [role="tab"], [role="slider"], .link-grip',
+      'button, select, summary, input[type="checkbox"], [role="tab"], [role="slider"]',
     )
     for (const element of elements) {
       const box = element.getBoundingClientRect()
       const isVisible = element.checkVisibility({ opacityProperty: true }) && box.width > 0 && box.height > 0
       const name = element.getAttribute('aria-label') ?? element.textContent?.trim() ?? ''
-      const isKeyedByName = !element.matches('[data-stage-item], .link-grip, .progress *')
+      const isKeyedByName = !element.matches('[data-stage-item], .progress *')
       const kind = `${element.tagName} ${element.getAttribute('class') ?? ''} ${isKeyedByName ? name : ''}`
       if (
         isVisible &&

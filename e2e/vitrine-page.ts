@@ -119,7 +119,7 @@ export class VitrinePage {
 
   /** Clicks a diagram item's label, because nested items handle clicks themselves. */
   async clickDiagramItem(name: string, button: 'left' | 'right' = 'left'): Promise<void> {
-    await this.diagramItem(name).locator('strong, b, .member-name').first().click({ button })
+    await this.diagramItem(name).locator('strong, b').first().click({ button })
   }
 
   /**
@@ -369,7 +369,7 @@ export const findIllegibleLabels = ({ diagram }: VitrinePage, minFontSize = 11.5
     const violations: string[] = []
     for (const item of root.querySelectorAll<HTMLElement>('[data-stage-item]')) {
       if (item.closest('[inert]') !== null) continue
-      const labelElement = item.querySelector<HTMLElement>('strong, b, .member-name') ?? item
+      const labelElement = item.querySelector<HTMLElement>('strong, b') ?? item
       const label = item.getAttribute('aria-label') ?? ''
       if (
         labelElement.scrollWidth > labelElement.clientWidth + 1 &&
