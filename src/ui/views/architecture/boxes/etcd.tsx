@@ -56,7 +56,7 @@ function hasPersistedCurrentWrite(view: View, member: string): boolean {
   const { verb, object, beginsAt } = selectTrail(view).currentStep ?? {}
   if (verb !== 'store' || object == null || beginsAt == null || view.diagram.members[member]?.up !== true)
     return false
-  const objectId = `${object.namespace}/${object.name}`
+  const objectId = object.namespace === '' ? object.name : `${object.namespace}/${object.name}`
   const write = Object.values(view.diagram.proposals).findLast(
     ({ objectRef, at }) => at >= beginsAt && objectRef?.kind === object.kind && objectRef.object === objectId,
   )
