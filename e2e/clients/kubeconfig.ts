@@ -1,7 +1,7 @@
 // Reads the admin TLS credentials from a served cluster's kubeconfig, for the clients implemented in these
 // tests.
 import { readFileSync } from 'node:fs'
-import type { AdminCredentials } from '../../src/entrypoints/server/testing/story-cluster.ts'
+import type { AdminCredentials } from '../../src/entrypoints/server/testing/workflow-cluster.ts'
 
 export function readAdminCredentials({ kubeconfig }: { readonly kubeconfig: string }): AdminCredentials {
   const config = readFileSync(kubeconfig, 'utf8')

@@ -9,7 +9,7 @@ import { Authority } from '../../src/entrypoints/server/access/authority.ts'
 import { buildServerExtensions } from '../../src/entrypoints/server/access/certificate-extensions.ts'
 import type { RecordedRequest } from '../../src/entrypoints/server/testing/recording.ts'
 import { encodeBody, parseFailureMessage } from '../../src/entrypoints/server/testing/recording.ts'
-import type { AdminCredentials } from '../../src/entrypoints/server/testing/story-cluster.ts'
+import type { AdminCredentials } from '../../src/entrypoints/server/testing/workflow-cluster.ts'
 import type { Cluster } from '../../src/entrypoints/test-kit/index.ts'
 
 export interface Recorder {

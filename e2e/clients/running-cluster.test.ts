@@ -1,6 +1,6 @@
 // Client tests that need a running clock, a freshly generated key, or many objects.
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { startStoryWebhooks } from '../../src/entrypoints/server/testing/story-cluster.ts'
+import { startWorkflowWebhooks } from '../../src/entrypoints/server/testing/workflow-cluster.ts'
 import type { Cluster } from '../../src/entrypoints/test-kit/index.ts'
 import { startCluster } from '../../src/entrypoints/test-kit/index.ts'
 import { readAdminCredentials } from './kubeconfig.ts'
@@ -40,7 +40,7 @@ test('the server certificate passes Python 3.13’s strict checks, and a newly i
 test('a watch receives events in order, converted to the requested API version', async ({
   onTestFinished,
 }) => {
-  const webhooks = await startStoryWebhooks(cluster.server, readAdminCredentials(cluster))
+  const webhooks = await startWorkflowWebhooks(cluster.server, readAdminCredentials(cluster))
   onTestFinished(() => webhooks.close())
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   const clientConfig = { url: `${webhooks.url}/convert`, caBundle: webhooks.caBundle }

@@ -40,7 +40,7 @@ const ROWS: readonly Row[] = [
     '含一处错误的资源清单的校验结果',
   ),
   matchRateRow(
-    'stories',
+    'workflows',
     'endings',
     'Final objects and Events in controller and scheduler scenarios, using fake kubelets',
     '控制器与调度器场景结束时的对象和事件（使用模拟的 kubelet）',

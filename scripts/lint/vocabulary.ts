@@ -116,7 +116,7 @@ export const allowedNames: readonly AllowedName[] = [
   },
   {
     name: 'usual',
-    pathPrefixes: ['src/entrypoints/differential/stories/story.ts'],
+    pathPrefixes: ['src/entrypoints/differential/workflows/workflow.ts'],
     reason: "It is a key of the differential tests' `resources.yaml`.",
   },
 ]

@@ -2,7 +2,11 @@ import { expect, test } from 'vitest'
 import { planQuickTier } from './plan.ts'
 
 const LESSONS = 'src/features/lessons/scenarios'
-const SLOW_TESTS = ['src/job/sync.test.ts', 'src/stories/async.test.ts', 'src/stories/suspended-jobs.test.ts']
+const SLOW_TESTS = [
+  'src/job/sync.test.ts',
+  'src/workflows/async.test.ts',
+  'src/workflows/suspended-jobs.test.ts',
+]
 const OTHER_FILES = [
   'src/job/sync.ts',
   'src/job/quick.test.ts',
@@ -34,9 +38,9 @@ test('adds the slow tests that are named after a changed file or its folder', ()
   const { added, leftOut } = planQuickTier(files, ['src/job/sync.ts', 'README.md'])
   expect(added).toEqual([
     { path: 'src/job/sync.test.ts', why: 'is named after src/job/sync.ts' },
-    { path: 'src/stories/suspended-jobs.test.ts', why: 'is named after src/job/sync.ts' },
+    { path: 'src/workflows/suspended-jobs.test.ts', why: 'is named after src/job/sync.ts' },
   ])
-  expect(leftOut).toEqual(['src/stories/async.test.ts'])
+  expect(leftOut).toEqual(['src/workflows/async.test.ts'])
 })
 
 test('a changed test runs, and adds no others', () => {

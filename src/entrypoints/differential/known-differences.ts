@@ -1,5 +1,5 @@
 // The known differences from a real cluster, with their reasons. The differential test doesn't report them
-// individually, but they can still count against its minimum agreement ratios. A story is a scripted test
+// individually, but they can still count against its minimum agreement ratios. A workflow is a scripted test
 // case that runs on both clusters.
 
 export interface KnownDifference {
@@ -48,7 +48,7 @@ export const KNOWN_MANIFEST_DIFFERENCES: readonly KnownDifference[] = [
 
 // ── with controllers ────────────────────────────────────────────────────────────────────────────────────────────────
 
-export const KNOWN_STORY_DIFFERENCES: readonly KnownDifference[] = []
+export const KNOWN_WORKFLOW_DIFFERENCES: readonly KnownDifference[] = []
 
 export const KNOWN_WRITE_DIFFERENCES: readonly KnownDifference[] = [
   {
@@ -76,7 +76,7 @@ export const KNOWN_PROXY_DIFFERENCES: readonly KnownDifference[] = [
 
 // ── on real nodes ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-// One difference is not covered by any story: 1.34 attempts a restart every 10 to 15 s, whereas 1.35 waits
+// One difference is not covered by any workflow: 1.34 attempts a restart every 10 to 15 s, whereas 1.35 waits
 // for the backoff to expire (kubernetes#133066). We restart like 1.35, but `CrashLoopBackOff` replaces
 // `Error` after 10 to 15 s as in 1.34, because we have not measured that in 1.35.
 
@@ -91,7 +91,7 @@ export const MESSAGE_VERSION_REWRITES: readonly (readonly [RegExp, string])[] = 
 ]
 
 /**
- * Each pattern is matched against the story name, the compared aspect (such as `rows` or `events`) and the
+ * Each pattern is matched against the workflow name, the compared aspect (such as `rows` or `events`) and the
  * differing line, joined by spaces.
  */
 export const KNOWN_NODE_DIFFERENCES: readonly KnownDifference[] = [

@@ -9,10 +9,10 @@ import { nodes } from './nodes/index.ts'
 import { proxy } from './proxy/index.ts'
 import { INSTALL_INSTRUCTIONS } from './real-programs.ts'
 import { recordStats } from './recorded-figures.ts'
-import { stories } from './stories/index.ts'
+import { workflows } from './workflows/index.ts'
 import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = [manifests, stories, writes, proxy, kubectl, etcd, nodes]
+const COMPARISONS: readonly Comparison[] = [manifests, workflows, writes, proxy, kubectl, etcd, nodes]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match PATTERN] [--record] [--reuse]`

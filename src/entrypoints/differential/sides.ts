@@ -1,4 +1,4 @@
-// The sides of a comparison, which are the clusters that run the same stories (scripted test cases): the
+// The sides of a comparison, which are the clusters that run the same workflows (scripted test cases): the
 // simulation, and the real control plane with three fake kubelets. A third side, with real nodes, is in
 // `real-nodes/`.
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -22,13 +22,13 @@ interface BaseSide {
   takeWrites(): Promise<readonly ApiWrite[]>
 }
 
-/** A cluster for stories whose result does not depend on timing. */
+/** A cluster for workflows whose result does not depend on timing. */
 export interface Side extends BaseSide {
   /** Resolves when the cluster has finished all work that does not depend on a long timer. */
   settle(): Promise<void>
 }
 
-/** A cluster for stories about nodes, where timing matters. */
+/** A cluster for workflows about nodes, where timing matters. */
 export interface TimedSide extends BaseSide {
   /** In seconds. */
   now(): number

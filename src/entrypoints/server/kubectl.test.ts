@@ -13,8 +13,8 @@ import {
   parseFailureMessage,
   parseRecording,
 } from './testing/recording.ts'
-import type { AdminCredentials } from './testing/story-cluster.ts'
-import { STORY_CLUSTER, STORY_IMAGES, startStoryWebhooks } from './testing/story-cluster.ts'
+import type { AdminCredentials } from './testing/workflow-cluster.ts'
+import { startWorkflowWebhooks, WORKFLOW_CLUSTER, WORKFLOW_IMAGES } from './testing/workflow-cluster.ts'
 
 const readFixture = (path: string): string =>
   readFileSync(new URL(`./testing/${path}`, import.meta.url), 'utf8')
@@ -34,10 +34,10 @@ afterEach(() => {
 
 async function start(): Promise<ReplayContext> {
   const server = await startServer({
-    ...STORY_CLUSTER,
+    ...WORKFLOW_CLUSTER,
     scenario: 'lab',
     port: 0,
-    images: readFileSync(STORY_IMAGES, 'utf8'),
+    images: readFileSync(WORKFLOW_IMAGES, 'utf8'),
     tls: { address: '127.0.0.1', names: [] },
   })
   openServers.push(server)
@@ -132,15 +132,15 @@ test('replays the lifecycle of a Deployment and commands from every kubectl fami
   }
 })
 
-const recordedSessions = readdirSync(new URL('./testing/stories/', import.meta.url)).map((file) => {
-  const text = readFixture(`stories/${file}`)
+const recordedSessions = readdirSync(new URL('./testing/workflows/', import.meta.url)).map((file) => {
+  const text = readFixture(`workflows/${file}`)
   return [text.slice('# '.length, text.indexOf('\n')), parseRecording(text)] as const
 })
 
 test.each(recordedSessions)('%s', async (_title, commands) => {
   const context = await start()
   if (commands.some(({ requests }) => requests.some(({ body }) => body?.includes('{HOOK}')))) {
-    const webhookServer = await startStoryWebhooks(context.url, context.tls)
+    const webhookServer = await startWorkflowWebhooks(context.url, context.tls)
     openServers.push(webhookServer)
     Object.assign(context.variables, { HOOK: webhookServer.url, HOOK_CA: webhookServer.caBundle })
   }

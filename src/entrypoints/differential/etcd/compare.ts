@@ -1,4 +1,4 @@
-// Compares what clients observe during a scripted etcd failure (a story) in the simulation and in two real
+// Compares what clients observe during a scripted etcd failure (a workflow) in the simulation and in two real
 // runs.
 import { readFileSync } from 'node:fs'
 import { KNOWN_ETCD_DIFFERENCES } from '../known-differences.ts'
@@ -8,7 +8,7 @@ export const RECORDING_PATH = 'src/entrypoints/differential/etcd/testdata/record
 
 export type RealRuns = readonly [Observations, Observations]
 
-/** Keyed by story name. */
+/** Keyed by workflow name. */
 export const readRecording = (): Record<string, RealRuns> => JSON.parse(readFileSync(RECORDING_PATH, 'utf8'))
 
 const TOLERANCE_SECONDS = 2
@@ -35,7 +35,7 @@ const findKnownDifference = (text: string) => KNOWN_ETCD_DIFFERENCES.find(({ pat
  * of the real runs.
  */
 export function compareObservations(
-  story: string,
+  workflow: string,
   [firstRun, secondRun]: RealRuns,
   simulated: Observations,
 ): readonly ComparedObservation[] {
@@ -44,7 +44,7 @@ export function compareObservations(
     if (first === undefined || !agrees(first, second)) return []
     const isTime = typeof first === 'number' && typeof second === 'number'
     const realText = isTime ? `${first} and ${second}` : first
-    const text = `${story}, ${name}: real ${realText}; ours ${simulated[name] ?? 'absent'}`
+    const text = `${workflow}, ${name}: real ${realText}; ours ${simulated[name] ?? 'absent'}`
     if (findKnownDifference(text)?.cause === 'version') return []
     const expected = isTime ? (first + second) / 2 : first
     return [{ text, isMatch: agrees(expected, simulated[name]) }]

@@ -1,7 +1,7 @@
-// Reduces the request log of a story (a scripted etcd failure, real or simulated) to the observations listed
-// in observations.md. Each sample in the log is one request and its result.
-import type { Sample, StoryLog } from './run-story.ts'
-import type { EtcdStory } from './stories.ts'
+// Reduces the request log of a workflow (a scripted etcd failure, real or simulated) to the observations
+// listed in observations.md. Each sample in the log is one request and its result.
+import type { Sample, WorkflowLog } from './run-workflow.ts'
+import type { EtcdWorkflow } from './workflows.ts'
 
 /** A number is a time in seconds. */
 export type Observation = string | number | boolean
@@ -26,13 +26,13 @@ function describeFailedShare(samples: readonly Sample[]): string {
   return samples.some(hasFailed) ? 'some' : 'none'
 }
 
-/** The last seconds of a story, in which every write must succeed. */
+/** The last seconds of a workflow, in which every write must succeed. */
 const FINAL_SECONDS = 3
 /** Less than half the interval between two writes, so that at most one of them counts as racing. */
 const RACE_SECONDS = 0.2
 
 /** Throws if a request failed before the fault, because the run then says nothing about the fault. */
-export function observe({ name, targets, restartAt, endAt }: EtcdStory, log: StoryLog): Observations {
+export function observe({ name, targets, restartAt, endAt }: EtcdWorkflow, log: WorkflowLog): Observations {
   const earlyFailure = log.samples.find((sample) => hasFailed(sample) && sample.sentAt + sample.duration < 0)
   if (earlyFailure !== undefined) throw new Error(`${name}: before the fault: ${formatError(earlyFailure)}`)
   const samplesOfKind = (kind: Sample['kind']) => log.samples.filter((sample) => sample.kind === kind)

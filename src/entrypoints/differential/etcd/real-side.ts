@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ApiClient } from '../api-client.ts'
 import { startRealControlPlane } from '../real-control-plane.ts'
 import { ProcessManager } from '../real-processes.ts'
-import type { EtcdSide } from './run-story.ts'
-import { LEASE_HOLDERS, MEMBERS } from './run-story.ts'
+import type { EtcdSide } from './run-workflow.ts'
+import { LEASE_HOLDERS, MEMBERS } from './run-workflow.ts'
 
 const addressOf = (member: string): string => `127.0.1.${MEMBERS.indexOf(member) + 1}`
 const clientUrl = (member: string): string => `http://${addressOf(member)}:2379`

@@ -2,15 +2,15 @@
 import { expect, test } from 'vitest'
 import { compareObservations, listUnknownDifferences, readRecording } from './compare.ts'
 import { observe } from './observe.ts'
-import { runStory } from './run-story.ts'
+import { runWorkflow } from './run-workflow.ts'
 import { startSimulatedSide } from './simulated-side.ts'
-import { ETCD_STORIES } from './stories.ts'
+import { ETCD_WORKFLOWS } from './workflows.ts'
 
-test.each(ETCD_STORIES)(
+test.each(ETCD_WORKFLOWS)(
   '$name affects clients as on a real control plane',
-  async (story) => {
-    const simulated = observe(story, await runStory(await startSimulatedSide(1), story))
-    const observations = compareObservations(story.name, readRecording()[story.name]!, simulated)
+  async (workflow) => {
+    const simulated = observe(workflow, await runWorkflow(await startSimulatedSide(1), workflow))
+    const observations = compareObservations(workflow.name, readRecording()[workflow.name]!, simulated)
     expect(observations).not.toEqual([])
     expect(listUnknownDifferences(observations)).toEqual([])
   },
@@ -27,6 +27,6 @@ test.each([
   ['never', 7, 7, []],
   [7, 34, 7, []],
 ])('real values %s and %s, simulated value %s: isMatch is %j', (first, second, simulated, matches) => {
-  const observations = compareObservations('story', [{ time: first }, { time: second }], { time: simulated })
+  const observations = compareObservations('crash', [{ time: first }, { time: second }], { time: simulated })
   expect(observations.map(({ isMatch }) => isMatch)).toEqual(matches)
 })

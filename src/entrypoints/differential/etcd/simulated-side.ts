@@ -5,9 +5,9 @@
 import { loadAllCode } from '../../backend/lazy-code.ts'
 import { SessionBackend } from '../../backend/session-backend.ts'
 import { Cluster } from '../../server/cluster.ts'
-import type { ClientResponse, EtcdSide } from './run-story.ts'
-import { APISERVER } from './run-story.ts'
-import type { Fault } from './stories.ts'
+import type { ClientResponse, EtcdSide } from './run-workflow.ts'
+import { APISERVER } from './run-workflow.ts'
+import type { Fault } from './workflows.ts'
 
 const FAULTS: Readonly<Record<Fault, string>> = {
   kill: 'process-down',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { compareStory, formatDifference } from './compare.ts'
+import { compareWorkflow, formatDifference } from './compare.ts'
 import type { Observation } from './observation.ts'
 import { mergeRuns } from './recording.ts'
 
@@ -14,7 +14,7 @@ const createObservation = (
 })
 
 const compare = (real: readonly Observation[], ours: Observation): readonly string[] =>
-  compareStory('story', mergeRuns(real), ours).map(formatDifference)
+  compareWorkflow('workflow', mergeRuns(real), ours).map(formatDifference)
 
 const REAL_RUNS = [
   createObservation({ 'web a': 1, 'web b': 2, 'web c': 30, 'web d': 40 }),
@@ -35,22 +35,22 @@ test.each([
   [
     'reports a missing row that both real runs have',
     { 'web a': 1, 'web d': 40 },
-    ['story rows only real: web c'],
+    ['workflow rows only real: web c'],
   ],
   [
     'reports a row that neither real run has',
     { 'web a': 1, 'web c': 30, 'web d': 40, 'web e': 41 },
-    ['story rows only ours: web e'],
+    ['workflow rows only ours: web e'],
   ],
   [
     'reports a row that appears too late',
     { 'web a': 4, 'web c': 30, 'web d': 40 },
-    ['story times web a (real 1,1, ours 4)'],
+    ['workflow times web a (real 1,1, ours 4)'],
   ],
   [
     'reports rows that are out of order',
     { 'web a': 1, 'web d': 29, 'web c': 30 },
-    ['story rows in another place: web c', 'story rows in another place: web d'],
+    ['workflow rows in another place: web c', 'workflow rows in another place: web d'],
   ],
 ])('%s', (_, rows, expected) => {
   expect(compare(REAL_RUNS, createObservation(rows))).toEqual(expected)

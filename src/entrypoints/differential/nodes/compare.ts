@@ -1,10 +1,10 @@
-// Compares a simulated run of a story (a scripted test case) with the observations that its two real runs
-// have in common. Rows are the lines of `kubectl get pods -w`, and measures are the named values that a story
-// records.
+// Compares a simulated run of a workflow (a scripted test case) with the observations that its two real runs
+// have in common. Rows are the lines of `kubectl get pods -w`, and measures are the named values that a
+// workflow records.
 import { KNOWN_NODE_DIFFERENCES } from '../known-differences.ts'
 import type { Aspect, Observation } from './observation.ts'
 import { ASPECTS } from './observation.ts'
-import type { RecordedLines, RecordedStory } from './recording.ts'
+import type { RecordedLines, RecordedWorkflow } from './recording.ts'
 import { isQuestion, LOST_REQUESTS_SUFFIX } from './timed-runner.ts'
 
 /** A difference is in the lines of an `Aspect`, the timing of rows, the counts of Events, or a measure. */
@@ -12,7 +12,7 @@ const CATEGORIES = [...ASPECTS, 'times', 'counts', 'measures'] as const
 export type Category = (typeof CATEGORIES)[number]
 
 export interface Difference {
-  readonly story: string
+  readonly workflow: string
   readonly category: Category
   /** For example, `only real: web 0/1 Error 1`. */
   readonly description: string
@@ -76,14 +76,18 @@ export const findComparableValues = ({ stable }: RecordedLines, ours: ObservedLi
     return ourValue !== null && realRunsAgree ? [{ line, real, ourValue }] : []
   })
 
-export function compareStory(story: string, real: RecordedStory, ours: Observation): readonly Difference[] {
+export function compareWorkflow(
+  workflow: string,
+  real: RecordedWorkflow,
+  ours: Observation,
+): readonly Difference[] {
   const toDifferences = (category: Category, lines: readonly string[]) =>
-    lines.map((description) => ({ story, category, description, values: '' }))
+    lines.map((description) => ({ workflow, category, description, values: '' }))
   const compareValues = (category: Category, aspect: Aspect) =>
     findComparableValues(real[aspect], ours.lines[aspect])
       .filter(({ real: values, ourValue }) => !values.some((value) => isWithinTolerance(value, ourValue)))
       .map(({ line, real: values, ourValue }) => ({
-        story,
+        workflow,
         category,
         description: line,
         values: `real ${values}, ours ${ourValue}`,
@@ -91,7 +95,7 @@ export function compareStory(story: string, real: RecordedStory, ours: Observati
   const measureDifferences = Object.entries(real.measures).flatMap(([description, values]): Difference[] => {
     const ourValues = (ours.measures[description] ?? []).map(Math.round)
     if (isMeasureWithinTolerance(description, median(values), median(ourValues))) return []
-    return [{ story, category: 'measures', description, values: `real ${values}, ours ${ourValues}` }]
+    return [{ workflow, category: 'measures', description, values: `real ${values}, ours ${ourValues}` }]
   })
   return [
     ...ASPECTS.flatMap((aspect) =>
@@ -104,8 +108,8 @@ export function compareStory(story: string, real: RecordedStory, ours: Observati
   ]
 }
 
-export const formatDifference = ({ story, category, description, values }: Difference): string =>
-  `${story} ${category} ${description}${values === '' ? '' : ` (${values})`}`
+export const formatDifference = ({ workflow, category, description, values }: Difference): string =>
+  `${workflow} ${category} ${description}${values === '' ? '' : ` (${values})`}`
 
 export const isKnownDifference = (difference: Difference): boolean =>
   KNOWN_NODE_DIFFERENCES.some(({ pattern }) => pattern.test(formatDifference(difference)))

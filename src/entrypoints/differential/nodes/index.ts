@@ -1,10 +1,10 @@
-// Runs the Pod lifecycle stories (scripted test cases) on real nodes and in the simulation, and compares the
-// user-visible behavior. A library holds the stories of one file.
+// Runs the Pod lifecycle workflows (scripted test cases) on real nodes and in the simulation, and compares
+// the user-visible behavior. A library holds the workflows of one file.
 import type { Comparison, ComparisonStats } from '../comparison.ts'
 import { findMissingNodePrerequisites } from '../real-nodes/sandbox.ts'
-import type { StoryLibrary } from '../stories/story.ts'
-import { readNodeLibraries } from '../stories/story.ts'
-import { TIMEOUT_MARKER } from '../stories/story-runner.ts'
+import type { WorkflowLibrary } from '../workflows/workflow.ts'
+import { readNodeLibraries } from '../workflows/workflow.ts'
+import { TIMEOUT_MARKER } from '../workflows/workflow-runner.ts'
 import { formatDifference, isKnownDifference } from './compare.ts'
 import { observe } from './observation.ts'
 import { readRealResults, runOnRealNodes } from './real-results.ts'
@@ -14,17 +14,17 @@ import { filterReproducible, runSimulated } from './simulated-runs.ts'
 import type { LibraryResult } from './statistics.ts'
 import { computeStatistics, MIN_AGREEMENT_RATIO } from './statistics.ts'
 
-const buildRecording = ({ stories }: StoryLibrary): Recording =>
+const buildRecording = ({ workflows }: WorkflowLibrary): Recording =>
   Object.fromEntries(
-    stories.map((story) => [
-      story.name,
-      mergeRuns(readRealResults(story).map((result) => observe(story, result))),
+    workflows.map((workflow) => [
+      workflow.name,
+      mergeRuns(readRealResults(workflow).map((result) => observe(workflow, result))),
     ]),
   )
 
 /**
- * Finds steps that timed out on real nodes. This means the story is wrong, even if it also times out in the
- * simulation.
+ * Finds steps that timed out on real nodes. This means the workflow is wrong, even if it also times out in
+ * the simulation.
  */
 const findTimeouts = (recording: Recording): readonly string[] =>
   Object.entries(recording).flatMap(([name, { answers }]) =>
@@ -46,8 +46,8 @@ export const nodes: Comparison = {
   findMissingDependencies: findMissingNodePrerequisites,
   async run({ seed, match, isRecording, isReusing }) {
     const files = [...readNodeLibraries()].flatMap(([name, fullLibrary]) => {
-      const stories = fullLibrary.stories.filter((story) => new RegExp(match).test(story.name))
-      return stories.length === 0 ? [] : [{ name, fullLibrary, library: { ...fullLibrary, stories } }]
+      const workflows = fullLibrary.workflows.filter((workflow) => new RegExp(match).test(workflow.name))
+      return workflows.length === 0 ? [] : [{ name, fullLibrary, library: { ...fullLibrary, workflows } }]
     })
     await runOnRealNodes(
       files.map(({ library }) => library),

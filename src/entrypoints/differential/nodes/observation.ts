@@ -1,15 +1,15 @@
-// Reduces the result of a story (a scripted test case) to comparable lines and numeric values, with random
+// Reduces the result of a workflow (a scripted test case) to comparable lines and numeric values, with random
 // parts removed. All normalization happens here.
 import type { Event, Pod } from '../../../cluster/api/objects.ts'
 import { isJsonObject } from '../../../simulator/json.ts'
 import { MESSAGE_VERSION_REWRITES } from '../known-differences.ts'
-import { isSuccessResponse, RANDOM_REPLACEMENTS } from '../stories/outcome.ts'
-import type { Story } from '../stories/story.ts'
+import { isSuccessResponse, RANDOM_REPLACEMENTS } from '../workflows/outcome.ts'
+import type { Workflow } from '../workflows/workflow.ts'
 import { describeWrites } from '../writes/write-order.ts'
-import type { NodeStoryResult } from './timed-runner.ts'
+import type { NodeWorkflowResult } from './timed-runner.ts'
 
 /**
- * `rows` are the lines of `kubectl get pods -w`. `answers` contains the responses to the story's requests,
+ * `rows` are the lines of `kubectl get pods -w`. `answers` contains the responses to the workflow's requests,
  * including logs.
  */
 export const ASPECTS = ['rows', 'status', 'events', 'answers'] as const
@@ -21,7 +21,7 @@ export interface Observation {
    * Rows are in chronological order.
    */
   readonly lines: Readonly<Record<Aspect, ReadonlyMap<string, number | null>>>
-  readonly measures: NodeStoryResult['measures']
+  readonly measures: NodeWorkflowResult['measures']
 }
 
 /** Escapes newlines and masks values that depend on the machine or the registry. */
@@ -91,8 +91,8 @@ function countEvents(events: readonly Event[]): ReadonlyMap<string, number> {
 
 const indexLines = (lines: readonly string[]) => numberDuplicates(lines.map((line) => [line, null]))
 
-/** Pod rows, final Pod statuses and Events are only included for single-node stories. */
-export function observe({ nodes = 1, comparesWrites }: Story, result: NodeStoryResult): Observation {
+/** Pod rows, final Pod statuses and Events are only included for single-node workflows. */
+export function observe({ nodes = 1, comparesWrites }: Workflow, result: NodeWorkflowResult): Observation {
   const { looks: fieldSnapshots, measures } = result
   const { rows, pods, events } = nodes === 1 ? result : { rows: [], pods: [], events: [] }
   const writes = Object.entries(comparesWrites === true ? describeWrites(result.writes, 'real') : {})

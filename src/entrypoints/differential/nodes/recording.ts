@@ -1,9 +1,9 @@
-// Stores the observations from two real runs of each story (a scripted test case), with one recording per
-// story file. `npm test` compares against these recordings, so it doesn't need root.
+// Stores the observations from two real runs of each workflow (a scripted test case), with one recording per
+// workflow file. `npm test` compares against these recordings, so it doesn't need root.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { StoryLibrary } from '../stories/story.ts'
-import { STORIES_FOLDER } from '../stories/story.ts'
+import type { WorkflowLibrary } from '../workflows/workflow.ts'
+import { WORKFLOWS_FOLDER } from '../workflows/workflow.ts'
 import type { Aspect, Observation } from './observation.ts'
 import { ASPECTS } from './observation.ts'
 
@@ -17,15 +17,15 @@ export interface RecordedLines {
   readonly flaky: readonly string[]
 }
 
-export interface RecordedStory extends Readonly<Record<Aspect, RecordedLines>> {
+export interface RecordedWorkflow extends Readonly<Record<Aspect, RecordedLines>> {
   /** Each named measurement, with its values from both runs. */
   readonly measures: Observation['measures']
 }
 
-/** Keyed by story name. */
-export type Recording = Readonly<Record<string, RecordedStory>>
+/** Keyed by workflow name. */
+export type Recording = Readonly<Record<string, RecordedWorkflow>>
 
-export function mergeRuns(runs: readonly Observation[]): RecordedStory {
+export function mergeRuns(runs: readonly Observation[]): RecordedWorkflow {
   function mergeLines(aspect: Aspect): RecordedLines {
     const linesPerRun = runs.map(({ lines }) => lines[aspect])
     const allLines = [...new Set(linesPerRun.flatMap((lines) => [...lines.keys()]))]
@@ -50,29 +50,29 @@ export function mergeRuns(runs: readonly Observation[]): RecordedStory {
   }
 }
 
-const getRecordingPath = (name: string): string => join(STORIES_FOLDER, 'nodes', 'recorded', `${name}.txt`)
+const getRecordingPath = (name: string): string => join(WORKFLOWS_FOLDER, 'nodes', 'recorded', `${name}.txt`)
 
 const STABLE_MARKER = '='
 const FLAKY_MARKER = '?'
 
-/** Writes tab-separated rows with these columns: story, aspect, stable or flaky marker, values and text. */
-export function writeRecording(name: string, { stories }: StoryLibrary, recording: Recording): void {
-  const orderedEntries = stories.flatMap((story) =>
-    Object.entries(recording).filter(([storyName]) => storyName === story.name),
+/** Writes tab-separated rows with the columns workflow, aspect, stable or flaky marker, values and text. */
+export function writeRecording(name: string, { workflows }: WorkflowLibrary, recording: Recording): void {
+  const orderedEntries = workflows.flatMap((workflow) =>
+    Object.entries(recording).filter(([workflowName]) => workflowName === workflow.name),
   )
-  const rows = orderedEntries.flatMap(([story, recorded]) => [
+  const rows = orderedEntries.flatMap(([workflow, recorded]) => [
     ...ASPECTS.flatMap((aspect) => [
       ...Object.entries(recorded[aspect].stable).map(([line, values]) => [
-        story,
+        workflow,
         aspect,
         STABLE_MARKER,
         values,
         line,
       ]),
-      ...recorded[aspect].flaky.map((line) => [story, aspect, FLAKY_MARKER, '', line]),
+      ...recorded[aspect].flaky.map((line) => [workflow, aspect, FLAKY_MARKER, '', line]),
     ]),
     ...Object.entries(recorded.measures).map(([line, values]) => [
-      story,
+      workflow,
       'measures',
       STABLE_MARKER,
       values,
@@ -83,8 +83,8 @@ export function writeRecording(name: string, { stories }: StoryLibrary, recordin
 }
 
 function parseRow(row: string) {
-  const [story = '', aspect = '', marker = '', values = '', line = ''] = row.split('\t')
-  return { story, aspect, marker, values, line }
+  const [workflow = '', aspect = '', marker = '', values = '', line = ''] = row.split('\t')
+  return { workflow, aspect, marker, values, line }
 }
 
 export function readRecording(name: string): Recording {
@@ -93,9 +93,9 @@ export function readRecording(name: string): Recording {
     .split('\n')
     .filter((row) => row !== '')
     .map(parseRow)
-  function parseStory(story: string): RecordedStory {
+  function parseWorkflow(workflow: string): RecordedWorkflow {
     const findRows = (aspect: string, marker: string) =>
-      rows.filter((row) => row.story === story && row.aspect === aspect && row.marker === marker)
+      rows.filter((row) => row.workflow === workflow && row.aspect === aspect && row.marker === marker)
     const parseStableLines = (aspect: string) =>
       Object.fromEntries(
         findRows(aspect, STABLE_MARKER).map(({ line, values }) => [line, JSON.parse(`[${values}]`)]),
@@ -112,6 +112,6 @@ export function readRecording(name: string): Recording {
       measures: parseStableLines('measures'),
     }
   }
-  const storyNames = [...new Set(rows.map(({ story }) => story))]
-  return Object.fromEntries(storyNames.map((story) => [story, parseStory(story)]))
+  const workflowNames = [...new Set(rows.map(({ workflow }) => workflow))]
+  return Object.fromEntries(workflowNames.map((workflow) => [workflow, parseWorkflow(workflow)]))
 }

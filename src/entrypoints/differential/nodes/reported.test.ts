@@ -1,6 +1,6 @@
-// Runs `vitrine rehearse` on the objects of each story (a scripted test case) in `reported.yaml`, and checks
-// that it predicts the outcome on real nodes. Each story shows a weakness in a manifest, and its `-cured`
-// variant fixes that weakness.
+// Runs `vitrine rehearse` on the objects of each workflow (a scripted test case) in `reported.yaml`, and
+// checks that it predicts the outcome on real nodes. Each workflow shows a weakness in a manifest, and its
+// `-cured` variant fixes that weakness.
 
 import { expect, onTestFinished, test } from 'vitest'
 import { applyStrategicMergePatch } from '../../../cluster/api/patches/strategic-merge-patch.ts'
@@ -9,13 +9,13 @@ import { assert } from '../../../simulator/assert.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import { asJsonObject, getMap, getString } from '../../../tools/shared/fields.ts'
 import { createLocalPool } from '../../server/local-pool.ts'
-import type { TimedStep } from '../stories/story.ts'
-import { buildStepRequest, readNodeLibraries } from '../stories/story.ts'
+import type { TimedStep } from '../workflows/workflow.ts'
+import { buildStepRequest, readNodeLibraries } from '../workflows/workflow.ts'
 import { readRecording } from './recording.ts'
 
 const library = readNodeLibraries().get('reported')
-assert(library !== undefined, 'the reported stories are missing')
-const { resources, stories } = library
+assert(library !== undefined, 'the reported workflows are missing')
+const { resources, workflows } = library
 const recording = readRecording('reported')
 
 /** Builds a manifest file with the objects that result from the given create and patch steps. */
@@ -29,20 +29,20 @@ function buildFiles(steps: readonly TimedStep[]) {
       existing === undefined
         ? { value: body }
         : applyStrategicMergePatch(getString(existing, 'kind'), existing, body)
-    assert('value' in result, 'the story has an invalid patch')
+    assert('value' in result, 'the workflow has an invalid patch')
     objects.set(step.create ?? step.patch ?? '', getMap(result.value))
   }
-  return { 'story.yaml': [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n') }
+  return { 'workflow.yaml': [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n') }
 }
 
 test('on real nodes, each of the ten weaknesses has a different outcome from its fixed version', () => {
-  const weaknessStories = stories.filter(({ name }) => !name.endsWith('-cured'))
-  expect(weaknessStories).toHaveLength(10)
-  for (const { name } of weaknessStories)
+  const weaknessWorkflows = workflows.filter(({ name }) => !name.endsWith('-cured'))
+  expect(weaknessWorkflows).toHaveLength(10)
+  for (const { name } of weaknessWorkflows)
     expect(recording[name]?.measures).not.toEqual(recording[`${name}-cured`]?.measures)
 })
 
-test.each(stories)('$name has the same outcome as both runs on real nodes', async ({ name, steps }) => {
+test.each(workflows)('$name has the same outcome as both runs on real nodes', async ({ name, steps }) => {
   // An `empty` step drains the node that it names.
   const drainedNode = steps.find(({ empty }) => empty !== undefined)?.empty
   const trafficStartIndex = steps.findIndex(({ startRequests }) => startRequests !== undefined)

@@ -1,29 +1,29 @@
-// Runs a file of stories (scripted test cases) in the simulation. Results vary with the seed, which
+// Runs a file of workflows (scripted test cases) in the simulation. Results vary with the seed, which
 // determines the kubelet's jitter.
 import { withSimulatedSide } from '../sides.ts'
-import type { StoryLibrary } from '../stories/story.ts'
+import type { WorkflowLibrary } from '../workflows/workflow.ts'
 import type { Difference } from './compare.ts'
-import { compareStory } from './compare.ts'
+import { compareWorkflow } from './compare.ts'
 import type { Observation } from './observation.ts'
 import { observe } from './observation.ts'
 import type { Recording } from './recording.ts'
-import type { NodeStoryResult } from './timed-runner.ts'
-import { countRequiredNodes, runTimedStories } from './timed-runner.ts'
+import type { NodeWorkflowResult } from './timed-runner.ts'
+import { countRequiredNodes, runTimedWorkflows } from './timed-runner.ts'
 
 export interface SimulatedRun {
-  /** Keyed by story name. */
+  /** Keyed by workflow name. */
   readonly observations: ReadonlyMap<string, Observation>
   readonly differences: readonly Difference[]
 }
 
 export async function runSimulated(
-  library: StoryLibrary,
+  library: WorkflowLibrary,
   recording: Recording,
   seed: number,
 ): Promise<SimulatedRun> {
-  const results = new Map<string, NodeStoryResult>()
+  const results = new Map<string, NodeWorkflowResult>()
   await withSimulatedSide(
-    (side) => runTimedStories(side, library, (name, result) => results.set(name, result)),
+    (side) => runTimedWorkflows(side, library, (name, result) => results.set(name, result)),
     'plain',
     {
       workers: countRequiredNodes(library),
@@ -31,13 +31,13 @@ export async function runSimulated(
     },
   )
   const observations = new Map<string, Observation>()
-  const differences = library.stories.flatMap((story) => {
-    const [real, result] = [recording[story.name], results.get(story.name)]
+  const differences = library.workflows.flatMap((workflow) => {
+    const [real, result] = [recording[workflow.name], results.get(workflow.name)]
     if (real === undefined || result === undefined)
-      throw new Error(`The story ${story.name} has no recording.`)
-    const observation = observe(story, result)
-    observations.set(story.name, observation)
-    return compareStory(story.name, real, observation)
+      throw new Error(`The workflow ${workflow.name} has no recording.`)
+    const observation = observe(workflow, result)
+    observations.set(workflow.name, observation)
+    return compareWorkflow(workflow.name, real, observation)
   })
   return { observations, differences }
 }
@@ -46,21 +46,24 @@ export async function runSimulated(
 const RETRY_SEED_COUNT = 3
 
 /**
- * Returns the differences that also occur with every additional seed. Only the affected stories are rerun.
+ * Returns the differences that also occur with every additional seed. Only the affected workflows are rerun.
  */
 export async function filterReproducible(
   differences: readonly Difference[],
-  library: StoryLibrary,
+  library: WorkflowLibrary,
   recording: Recording,
   firstSeed: number,
 ): Promise<readonly Difference[]> {
   let remaining = differences
   for (let seed = firstSeed + 1; seed <= firstSeed + RETRY_SEED_COUNT && remaining.length > 0; seed++) {
-    const stories = library.stories.filter(({ name }) => remaining.some(({ story }) => story === name))
-    const rerunDifferences = (await runSimulated({ ...library, stories }, recording, seed)).differences
-    remaining = remaining.filter(({ story, category, description }) =>
+    const workflows = library.workflows.filter(({ name }) =>
+      remaining.some(({ workflow }) => workflow === name),
+    )
+    const rerunDifferences = (await runSimulated({ ...library, workflows }, recording, seed)).differences
+    remaining = remaining.filter(({ workflow, category, description }) =>
       rerunDifferences.some(
-        (other) => other.story === story && other.category === category && other.description === description,
+        (other) =>
+          other.workflow === workflow && other.category === category && other.description === description,
       ),
     )
   }

@@ -1,7 +1,7 @@
-// Summarizes how well the simulation agrees with real nodes across the stories (scripted test cases). Known
+// Summarizes how well the simulation agrees with real nodes across the workflows (scripted test cases). Known
 // differences are counted like any others.
 import type { ComparisonStats } from '../comparison.ts'
-import type { StoryLibrary } from '../stories/story.ts'
+import type { WorkflowLibrary } from '../workflows/workflow.ts'
 import type { Category } from './compare.ts'
 import { findComparableValues, median } from './compare.ts'
 import type { Recording } from './recording.ts'
@@ -10,42 +10,42 @@ import { isQuestion } from './timed-runner.ts'
 
 export const MIN_AGREEMENT_RATIO = 0.95
 
-/** The real and simulated results for one story file. */
+/** The real and simulated results for one workflow file. */
 export interface LibraryResult {
-  readonly library: StoryLibrary
+  readonly library: WorkflowLibrary
   readonly recording: Recording
   readonly ours: SimulatedRun
 }
 
 /**
- * `agreement` holds `[matching, total]` counts of single-node stories, except that `times` counts lines of
+ * `agreement` holds `[matching, total]` counts of single-node workflows, except that `times` counts lines of
  * `kubectl get pods -w`. `measures` holds `[real, simulated]` medians.
  */
 export function computeStatistics(results: readonly LibraryResult[]) {
-  const stories = results.flatMap(({ library, recording, ours }) =>
-    library.stories.flatMap(({ name, nodes = 1 }) => {
+  const workflows = results.flatMap(({ library, recording, ours }) =>
+    library.workflows.flatMap(({ name, nodes = 1 }) => {
       const [real, simulated] = [recording[name], ours.observations.get(name)]
-      const differences = ours.differences.filter(({ story }) => story === name)
+      const differences = ours.differences.filter(({ workflow }) => workflow === name)
       return real === undefined || simulated === undefined
         ? []
         : [{ name, nodes, real, simulated, differences }]
     }),
   )
-  const singleNodeStories = stories.filter(({ nodes }) => nodes === 1)
+  const singleNodeWorkflows = workflows.filter(({ nodes }) => nodes === 1)
   const countAgreement = (targetCategory: Category): readonly [number, number] => {
-    const matchingStories = singleNodeStories.filter(({ differences }) =>
+    const matchingWorkflows = singleNodeWorkflows.filter(({ differences }) =>
       differences.every(({ category }) => category !== targetCategory),
     )
-    return [matchingStories.length, singleNodeStories.length]
+    return [matchingWorkflows.length, singleNodeWorkflows.length]
   }
-  const timedRows = singleNodeStories.flatMap(({ real, simulated }) =>
+  const timedRows = singleNodeWorkflows.flatMap(({ real, simulated }) =>
     findComparableValues(real.rows, simulated.lines.rows),
   )
-  const timingDifferences = singleNodeStories.flatMap(({ differences }) =>
+  const timingDifferences = singleNodeWorkflows.flatMap(({ differences }) =>
     differences.filter(({ category }) => category === 'times'),
   )
   const measures: ComparisonStats = Object.fromEntries(
-    stories.flatMap(({ name, real, simulated }) =>
+    workflows.flatMap(({ name, real, simulated }) =>
       Object.entries(real.measures)
         .filter(([measure]) => !isQuestion(measure))
         .map(([measure, values]) => [

@@ -1,24 +1,24 @@
-// Runs the stories (scripted test cases) of one file on a side, which is the real or the simulated cluster.
+// Runs the workflows (scripted test cases) of one file on a side, which is the real or the simulated cluster.
 // Records what a user would see over time: the rows of `kubectl get pods -w`, statuses, Events and logs.
 import type { Event, Pod } from '../../../cluster/api/objects.ts'
 import type { ApiWrite } from '../audit-log.ts'
 import type { TimedSide } from '../sides.ts'
-import type { Story, StoryLibrary, TimedStep } from '../stories/story.ts'
-import { BUSYBOX } from '../stories/story.ts'
-import type { FieldSnapshot } from '../stories/story-client.ts'
-import { StoryClient } from '../stories/story-client.ts'
-import { TIMEOUT_MARKER } from '../stories/story-runner.ts'
+import type { TimedStep, Workflow, WorkflowLibrary } from '../workflows/workflow.ts'
+import { BUSYBOX } from '../workflows/workflow.ts'
+import type { FieldSnapshot } from '../workflows/workflow-client.ts'
+import { WorkflowClient } from '../workflows/workflow-client.ts'
+import { TIMEOUT_MARKER } from '../workflows/workflow-runner.ts'
 import type { PodRow } from './pod-watch.ts'
 import { PodWatch } from './pod-watch.ts'
 
-/** The raw data collected from the cluster during a story. */
-export interface NodeStoryResult {
-  /** Row times are relative to the start of the story. */
+/** The raw data collected from the cluster during a workflow. */
+export interface NodeWorkflowResult {
+  /** Row times are relative to the start of the workflow. */
   readonly rows: readonly PodRow[]
   /** The last observed state of each Pod. */
   readonly pods: readonly Pod[]
   readonly events: readonly Event[]
-  /** The fields that the story's `look` steps read. */
+  /** The fields that the workflow's `look` steps read. */
   readonly looks: readonly FieldSnapshot[]
   /** The status of each request, and the fetched logs. */
   readonly answers: readonly string[]
@@ -38,7 +38,7 @@ export const LOST_REQUESTS_SUFFIX = 'lost requests'
 export const isQuestion = (measure: string): boolean => measure.endsWith('?')
 
 const TICK_SECONDS = 0.5
-/** Stories start at staggered times so that their containers don't delay each other's startup. */
+/** Workflows start at staggered times so that their containers don't delay each other's startup. */
 const STAGGER_SECONDS = 4
 const ROW_TIMEOUT_SECONDS = 150
 /** Must exceed the 300 s for which Pods tolerate an unreachable node. */
@@ -49,15 +49,15 @@ const EVENT_FLUSH_SECONDS = 1
 const EVICTION_RETRY_SECONDS = 5
 
 /** A coroutine that yields whenever it needs time to advance. */
-type StoryCoroutine<Result = void> = AsyncGenerator<void, Result>
+type WorkflowCoroutine<Result = void> = AsyncGenerator<void, Result>
 
-export const countRequiredNodes = ({ stories }: StoryLibrary): number =>
-  Math.max(...stories.map(({ nodes = 1 }) => nodes))
+export const countRequiredNodes = ({ workflows }: WorkflowLibrary): number =>
+  Math.max(...workflows.map(({ nodes = 1 }) => nodes))
 
-class TimedStoryRunner {
+class TimedWorkflowRunner {
   private readonly side: TimedSide
   private readonly watch: PodWatch
-  private readonly client: StoryClient
+  private readonly client: WorkflowClient
   private readonly answers: string[] = []
   private readonly fieldSnapshots: FieldSnapshot[] = []
   private readonly measures: Record<string, number[]> = {}
@@ -65,16 +65,16 @@ class TimedStoryRunner {
   private nextRowIndex = 0
   private powerChangedAt = 0
 
-  constructor(side: TimedSide, watch: PodWatch, client: StoryClient) {
+  constructor(side: TimedSide, watch: PodWatch, client: WorkflowClient) {
     this.side = side
     this.watch = watch
     this.client = client
   }
 
   async *run(
-    { steps, comparesWrites = false }: Story,
+    { steps, comparesWrites = false }: Workflow,
     delaySeconds: number,
-  ): StoryCoroutine<NodeStoryResult> {
+  ): WorkflowCoroutine<NodeWorkflowResult> {
     const { side, watch, client, answers, fieldSnapshots, measures } = this
     const { namespace } = client
     await client.send({ create: `namespaces/${namespace}` })
@@ -89,12 +89,12 @@ class TimedStoryRunner {
     const events = await client.list<Event>('events')
     const allWrites = comparesWrites ? await side.takeWrites() : []
     const writes = allWrites.filter((write) => write.namespace === namespace)
-    // Delete the Pods so that their probes and restarts don't take CPU time from other stories.
+    // Delete the Pods so that their probes and restarts don't take CPU time from other workflows.
     await client.send({ delete: 'pods' })
     return { rows, pods, events, looks: fieldSnapshots, answers, measures, writes }
   }
 
-  private async *runStep(rawStep: TimedStep): StoryCoroutine {
+  private async *runStep(rawStep: TimedStep): WorkflowCoroutine {
     const { client } = this
     if (rawStep.repeat !== undefined) {
       for (let run = 1; run <= rawStep.repeat; run++)
@@ -147,20 +147,20 @@ class TimedStoryRunner {
     return `logs ${target}: ${body.message ?? JSON.stringify(body)}`
   }
 
-  private async *wait(seconds: number): StoryCoroutine {
+  private async *wait(seconds: number): WorkflowCoroutine {
     const end = this.side.now() + seconds
     while (this.side.now() < end) yield
   }
 
   /**
-   * Polls until `isDone` returns true. A timeout is recorded as an error in the story, unless the step
+   * Polls until `isDone` returns true. A timeout is recorded as an error in the workflow, unless the step
    * measures a yes/no question.
    */
   private async *poll(
     description: string,
     { within = DEFAULT_TIMEOUT_SECONDS, measure = '' }: TimedStep,
     isDone: () => Promise<boolean>,
-  ): StoryCoroutine {
+  ): WorkflowCoroutine {
     const end = this.side.now() + within
     let isMet = await isDone()
     while (!isMet && this.side.now() <= end) {
@@ -171,7 +171,7 @@ class TimedStoryRunner {
     else if (!isMet) this.answers.push(`${TIMEOUT_MARKER}: ${description}`)
   }
 
-  private async *waitForRow(row: string): StoryCoroutine {
+  private async *waitForRow(row: string): WorkflowCoroutine {
     const pattern = new RegExp(`^${row}(?!\\S)`)
     yield* this.poll(row, { within: ROW_TIMEOUT_SECONDS }, async () => {
       const rows = this.watch.listRows(this.client.namespace)
@@ -183,7 +183,7 @@ class TimedStoryRunner {
     })
   }
 
-  private async *waitUntil(target: string, step: TimedStep): StoryCoroutine {
+  private async *waitUntil(target: string, step: TimedStep): WorkflowCoroutine {
     const { shows = '', lacks, measure } = step
     yield* this.poll(`${target} ${lacks ?? shows}`, step, async () => {
       const text = JSON.stringify(await this.client.get(target))
@@ -193,7 +193,7 @@ class TimedStoryRunner {
       this.recordMeasure(measure, this.side.now() - this.powerChangedAt)
   }
 
-  private async *drainNode(node: string, step: TimedStep): StoryCoroutine {
+  private async *drainNode(node: string, step: TimedStep): WorkflowCoroutine {
     const { side, client } = this
     const cordon = { patch: `nodes/${node}`, spec: { unschedulable: true } }
     await client.send(cordon)
@@ -209,8 +209,8 @@ class TimedStoryRunner {
   }
 }
 
-/** Pre-pulls the default image on every node, so that results don't depend on which story pulls it first. */
-const createWarmUpStory = (nodes: number): Story => ({
+/** Pre-pulls the default image on every node, so results don't depend on which workflow pulls it first. */
+const createWarmUpWorkflow = (nodes: number): Workflow => ({
   name: 'warm-up',
   steps: [
     { create: 'daemonsets/puller', container: { image: BUSYBOX, sh: 'trap exit TERM; sleep 999 & wait' } },
@@ -221,31 +221,35 @@ const createWarmUpStory = (nodes: number): Story => ({
   ],
 })
 
-/** Runs the stories concurrently, except for those marked `isAlone`, which run one at a time afterward. */
-export async function runTimedStories(
+/** Runs the workflows concurrently, except for those marked `isAlone`, which run one at a time afterward. */
+export async function runTimedWorkflows(
   side: TimedSide,
-  library: StoryLibrary,
-  onResult: (name: string, result: NodeStoryResult) => void,
+  library: WorkflowLibrary,
+  onResult: (name: string, result: NodeWorkflowResult) => void,
 ): Promise<void> {
-  const { resources, stories } = library
+  const { resources, workflows } = library
   const watch = new PodWatch(side)
-  const isolatedGroups = stories.filter(({ isAlone }) => isAlone).map((story) => [story])
-  const concurrentGroup = stories.filter(({ isAlone }) => !isAlone)
-  const warmUpGroup = [createWarmUpStory(countRequiredNodes(library))]
+  const isolatedGroups = workflows.filter(({ isAlone }) => isAlone).map((workflow) => [workflow])
+  const concurrentGroup = workflows.filter(({ isAlone }) => !isAlone)
+  const warmUpGroup = [createWarmUpWorkflow(countRequiredNodes(library))]
   try {
     for (const group of [warmUpGroup, concurrentGroup, ...isolatedGroups]) {
-      const runningStories = new Map(
-        group.map((story, index) => {
-          const runner = new TimedStoryRunner(side, watch, new StoryClient(side.api, resources, story.name))
-          return [story, runner.run(story, index * STAGGER_SECONDS)]
+      const runningWorkflows = new Map(
+        group.map((workflow, index) => {
+          const runner = new TimedWorkflowRunner(
+            side,
+            watch,
+            new WorkflowClient(side.api, resources, workflow.name),
+          )
+          return [workflow, runner.run(workflow, index * STAGGER_SECONDS)]
         }),
       )
-      while (runningStories.size > 0) {
-        for (const [story, coroutine] of runningStories) {
+      while (runningWorkflows.size > 0) {
+        for (const [workflow, coroutine] of runningWorkflows) {
           const { done, value: result } = await coroutine.next()
           if (done !== true) continue
-          if (stories.includes(story)) onResult(story.name, result)
-          runningStories.delete(story)
+          if (workflows.includes(workflow)) onResult(workflow.name, result)
+          runningWorkflows.delete(workflow)
         }
         await side.advance(TICK_SECONDS)
         await watch.catchUp()

@@ -1,4 +1,4 @@
-// Runs stories (scripted test cases) on real nodes in a sandbox with its own Linux namespaces and cgroup,
+// Runs workflows (scripted test cases) on real nodes in a sandbox with its own Linux namespaces and cgroup,
 // which `sandbox.sh` creates and removes.
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import type { NodeStoryResult } from '../nodes/timed-runner.ts'
+import type { NodeWorkflowResult } from '../nodes/timed-runner.ts'
 import {
   buildSearchPath,
   findMissingControlPlanePrograms,
@@ -15,7 +15,7 @@ import {
   findProgram,
   SERVER_PACKAGE,
 } from '../real-programs.ts'
-import type { StoryLibrary } from '../stories/story.ts'
+import type { WorkflowLibrary } from '../workflows/workflow.ts'
 
 export const SCRIPTS_DIRECTORY = 'src/entrypoints/differential/real-nodes'
 
@@ -51,13 +51,13 @@ export function findMissingNodePrerequisites(): readonly string[] {
   ]
 }
 
-/** Runs the stories in a new cluster. The sandbox terminates when this process exits for any reason. */
+/** Runs the workflows in a new cluster. The sandbox terminates when this process exits for any reason. */
 export async function runInSandbox(
-  library: StoryLibrary,
-  onResult: (name: string, result: NodeStoryResult) => void,
+  library: WorkflowLibrary,
+  onResult: (name: string, result: NodeWorkflowResult) => void,
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'vitrine-nodes-'))
-  const input = join(folder, 'stories.json')
+  const input = join(folder, 'workflows.json')
   writeFileSync(input, JSON.stringify(library))
   const entryScript = fileURLToPath(new URL('./inside.js', import.meta.url))
   const sandbox = spawn(
@@ -72,7 +72,7 @@ export async function runInSandbox(
   )
   const closePromise = once(sandbox, 'close')
   for await (const line of createInterface(sandbox.stdout)) {
-    const [name, result]: [string, NodeStoryResult] = JSON.parse(line)
+    const [name, result]: [string, NodeWorkflowResult] = JSON.parse(line)
     onResult(name, result)
   }
   const [status] = await closePromise

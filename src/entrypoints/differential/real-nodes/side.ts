@@ -77,7 +77,7 @@ export async function withRealNodes<T>(nodeCount: number, run: (side: TimedSide)
   const nodes = nodeNumbers.map((number) => new RealNode(tmpdir(), number, nodeNumbers, controlPlane))
   const getNode = (name: string): RealNode => {
     const node = nodes.find((candidate) => candidate.name === name)
-    if (node === undefined) throw new Error(`This cluster has no ${name}; give the story more nodes.`)
+    if (node === undefined) throw new Error(`This cluster has no ${name}; give the workflow more nodes.`)
     return node
   }
   for (const node of nodes) await node.powerOn()

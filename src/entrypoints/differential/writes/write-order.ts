@@ -4,10 +4,10 @@
 import type { ApiWrite } from '../audit-log.ts'
 import { KNOWN_WRITE_DIFFERENCES } from '../known-differences.ts'
 import type { Side } from '../sides.ts'
-import type { Outcome } from '../stories/outcome.ts'
-import { diffOutcomes } from '../stories/outcome.ts'
-import { readLibrary } from '../stories/story.ts'
-import { StoryRunner } from '../stories/story-runner.ts'
+import type { Outcome } from '../workflows/outcome.ts'
+import { diffOutcomes } from '../workflows/outcome.ts'
+import { readLibrary } from '../workflows/workflow.ts'
+import { WorkflowRunner } from '../workflows/workflow-runner.ts'
 
 export const RECORDING_PATH = 'src/entrypoints/differential/writes/testdata/recorded.json'
 
@@ -71,7 +71,7 @@ export function describeWrites(rawWrites: readonly ApiWrite[], kubelets: 'fake' 
  * sequence.
  */
 export async function runPhases(side: Side): Promise<Readonly<Record<string, Outcome>>> {
-  const runner = new StoryRunner(side, readLibrary().resources, {
+  const runner = new WorkflowRunner(side, readLibrary().resources, {
     name: NAMESPACE,
     steps: Object.values(PHASES),
   })

@@ -1,4 +1,4 @@
-# Simulated behavior of the images used in e2e/clients/stories/.
+# Simulated behavior of the images used in e2e/clients/workflows/.
 ghcr.io/acme/operator:
   after: 30s
   log: ready to serve
