@@ -45,11 +45,12 @@ export function pageFileUrl(path: string): string {
 }
 
 /**
- * Resolves with null if there is no such file or the server responds with an error. Rejects if the server
- * can't be reached.
+ * Resolves with null if there is no such file, which some static hosts report as 403. Rejects if the server
+ * can't be reached, fails (5xx) or throttles the request (429), because the file may exist.
  */
 export async function readPageFile(path: string): Promise<Blob | null> {
   if (packedFiles !== undefined) return packedFiles(path) ?? null
   const response = await fetch(pageFileUrl(path))
+  if (response.status >= 500 || response.status === 429) throw new Error(`${path}: HTTP ${response.status}`)
   return response.ok ? response.blob() : null
 }
