@@ -15,7 +15,7 @@ import { ClientsLabel } from './clients-label.tsx'
 import { NARROW_COLUMN, OWNER_GAP } from './layout/columns.ts'
 import type { Box, Clients, Grid } from './layout/grid.ts'
 import { TEXT_SIZE } from './layout/presets.ts'
-import { boldWidth, pickFittingText, truncateMiddle } from './layout/text-fit.ts'
+import { boldWidth, fitNodeName, pickFittingText } from './layout/text-fit.ts'
 import { applicationTexts } from './texts.ts'
 import { selectLessonFeatures } from './use-grid.ts'
 
@@ -158,12 +158,6 @@ const HEADER_METRICS = {
   statusGap: 5,
   minIconColumn: 92,
   minTwoLineHeight: 44,
-}
-
-/** Shortens a node name that doesn't fit. For example, `node-12` becomes `12`. */
-function fitNodeName(name: string, width: number, size: number): string {
-  const ordinal = /^node-(\d+)$/.exec(name)?.[1]
-  return boldWidth(name, size) <= width ? name : (ordinal ?? truncateMiddle(name, width, size))
 }
 
 function NodeHeader({

@@ -72,3 +72,11 @@ export function shortenName(name: string, prefix: string, width: number, size: n
     return truncateMiddle(name, width, size)
   return `…${truncateMiddle(name.slice(prefix.length), width - size, size)}`
 }
+
+/** Shortens a node name that doesn't fit. For example, `node-12` becomes `12`, and `controlplane` `cp`. */
+export function fitNodeName(name: string, width: number, size: number): string {
+  const abbreviations = ['control', 'cp'].map((prefix) => name.replace(/^control-?plane/, prefix))
+  const fittingName = pickFittingText([name, ...abbreviations], width, size)
+  if (fittingName !== '') return fittingName
+  return /^node-(\d+)$/.exec(name)?.[1] ?? truncateMiddle(name, width, size)
+}
