@@ -1,11 +1,12 @@
 // Collects the input of the Application view's layout (the scene) from the stores and computes the layout.
 
-import { useDeferredValue, useEffect, useMemo, useState } from 'react'
+import { useContext, useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ApplicationView } from '../../../session/protocol/views.ts'
 import type { Size } from '../../design/use-size.ts'
 import { useHasSwitches } from '../../drawing/diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { PanelSlotsContext } from '../../page/panels/shared/panel-slots.ts'
 import { useDiagnosis } from '../../store/diagnosis.ts'
 import { useMode } from '../../store/mode.ts'
 import { useSelection } from '../../store/selection.ts'
@@ -17,6 +18,7 @@ import { layOut } from './layout/index.ts'
 import { PRESETS } from './layout/presets.ts'
 import type { LessonDirectives, Scene } from './layout/scene.ts'
 import { OVERLAYS } from './layout/scene.ts'
+import { hidePolicyEffects } from './policy-effects.ts'
 import { applicationTexts } from './texts.ts'
 import type { DiagramSpace } from './use-diagram-space.ts'
 
@@ -86,13 +88,22 @@ function useStableSelector<T>(select: (view: View) => T): T {
 /** After the diagram has shrunk, it must be unchanged for this long before it can grow again. */
 const GROW_DELAY_MILLIS = 5_000
 
+function useVisibleApplication(): ApplicationView | null {
+  const application = useView((view) => view.application)
+  const { showsHints } = useContext(PanelSlotsContext)
+  return useMemo(
+    () => (showsHints || application === null ? application : hidePolicyEffects(application)),
+    [application, showsHints],
+  )
+}
+
 function useScene(
   size: Size | null,
   { filter, namespaceExpansion }: Pick<Scene, 'filter' | 'namespaceExpansion'>,
 ): Omit<Scene, 'minPresetIndex'> | null {
   const texts = useTexts(applicationTexts)
   const diagramTexts = useTexts().diagram
-  const application = useView((view) => view.application)
+  const application = useVisibleApplication()
   const diagram = useView(
     useShallow(({ diagram: { hosts, nodes, pods, processes } }) => ({ hosts, nodes, pods, processes })),
   )

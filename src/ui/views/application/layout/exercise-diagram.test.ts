@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { TestBackend } from '../../../../entrypoints/backend/testing/test-backend.ts'
+import { hidePolicyEffects } from '../policy-effects.ts'
 import { createScene, readLatestView } from '../testing/scenes.ts'
 import { layOut } from './index.ts'
 
@@ -31,10 +32,14 @@ test.each([
     spec: { ...select('db'), ingress: [{ from: [select('api')], ports: [{ port }] }] },
   }
   await run(`echo '${JSON.stringify(policy)}' | kubectl apply -f -`)
-  const { rows } = layOut(createScene(readLatestView(client), { isExercise: true, height: 200 }))
+  const scene = createScene(readLatestView(client), { isExercise: true, height: 200 })
+  const { rows } = layOut(scene)
   expect(rows.flatMap(({ networkCards }) => networkCards).map(({ policy }) => policy?.status.text)).toEqual([
     text,
   ])
+  const examGrid = layOut({ ...scene, application: hidePolicyEffects(scene.application) })
+  const examCards = examGrid.rows.flatMap(({ networkCards }) => networkCards)
+  expect(examCards.map(({ policy }) => policy?.status.tone)).toEqual(['plain'])
 })
 
 test('ReplicaSets with the same image are distinguished by their revisions', async () => {
