@@ -263,7 +263,8 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
       const fault = toFaultView(diagram, event)
       const faults =
         event.step === 'healed' ? diagram.faults.remove(event.id) : diagram.faults.put(event.id, fault)
-      return trackLeaderPartition(withTable(diagram, 'faults', faults), fault, event)
+      const next = trackLeaderPartition(withTable(diagram, 'faults', faults), fault, event)
+      return event.fault === 'partition' ? updateWaitsFor(next) : next
     }
     default:
       return diagram

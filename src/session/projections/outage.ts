@@ -1,7 +1,7 @@
 // Detects control plane outages. Every write needs an apiserver and an etcd quorum. In a leader-elected
 // component only the leader is active, so nothing is active for a while after the leader is lost.
 
-import type { ProcessView } from './diagram-state.ts'
+import type { FaultView, ProcessView } from './diagram-state.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
 
@@ -12,6 +12,7 @@ export const LEADER_ELECTED_KINDS: ReadonlySet<string> = new Set([
 ])
 
 type Processes = Pick<DiagramTables, 'processes'>
+type ProcessesAndFaults = Pick<DiagramTables, 'processes' | 'faults'>
 
 export const isOperational = ({ up, frozen }: ProcessView): boolean => up && !frozen
 
@@ -34,12 +35,30 @@ export function countEtcdMembers(diagram: Processes): EtcdMemberCounts {
   }
 }
 
+/** Must agree with `affectsLink` in `shared/link-faults.ts`, which a projection may not import. */
+function separates({ partitionSides }: FaultView, a: ProcessView, b: ProcessView): boolean {
+  if (partitionSides === undefined || a.host === b.host) return false
+  const [left = ['*'], right = ['*']] = partitionSides
+  const isOnSide = (side: readonly string[], { id, host }: ProcessView): boolean =>
+    side.includes('*') || side.includes(id) || side.includes(host)
+  return (isOnSide(left, a) && isOnSide(right, b)) || (isOnSide(left, b) && isOnSide(right, a))
+}
+
+/** True if a running member can reach a majority of the members, including itself. */
+export function hasEtcdQuorum(diagram: ProcessesAndFaults): boolean {
+  const { quorum } = countEtcdMembers(diagram)
+  const members = getProcessesOfKind(diagram, 'etcd').filter(isOperational)
+  const faults = diagram.faults.values()
+  const countReachable = (member: ProcessView): number =>
+    members.filter((peer) => !faults.some((fault) => separates(fault, member, peer))).length
+  return members.some((member) => countReachable(member) >= quorum)
+}
+
 /** Returns the component whose outage blocks writes, or null if the cluster is writable. */
-export function findUnavailableComponent(diagram: Processes): 'kube-apiserver' | 'etcd' | null {
+export function findUnavailableComponent(diagram: ProcessesAndFaults): 'kube-apiserver' | 'etcd' | null {
   const apiservers = getProcessesOfKind(diagram, 'kube-apiserver')
   if (apiservers.length > 0 && !apiservers.some(isOperational)) return 'kube-apiserver'
-  const { total, running, quorum } = countEtcdMembers(diagram)
-  return total === 0 || running >= quorum ? null : 'etcd'
+  return hasEtcdQuorum(diagram) || countEtcdMembers(diagram).total === 0 ? null : 'etcd'
 }
 
 /** Updates `waitsFor` after a change in the control plane. */

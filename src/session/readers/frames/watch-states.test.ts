@@ -54,3 +54,17 @@ test('the target `a~*` partitions a host from all others', async () => {
     'kube-scheduler-1': 'open',
   })
 })
+
+test.each([
+  ['etcd-1', false],
+  ['etcd-1~etcd-2,etcd-3', false],
+  ['etcd-1,etcd-2', true],
+])('the scheduler and the etcd status agree on the quorum in partition %s', async (target, lacksQuorum) => {
+  const { backend } = await TestBackend.open({ scenario: 'lab', nodes: 2 })
+  const { session } = backend
+  session.fault({ fault: 'partition', target })
+  session.goTo(session.cursor + 1_000)
+  const { processes } = session.branch.diagram.at(session.length)
+  expect(backend.frame()).toMatchObject({ etcd: { lacksQuorum } })
+  expect(processes.get('kube-scheduler-1')?.waitsFor).toBe(lacksQuorum ? 'etcd' : null)
+})

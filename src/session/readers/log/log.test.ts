@@ -117,6 +117,11 @@ const CASES: readonly LogCase[] = [
     ['quorum-lost etcd', 'lease-lost', 'command-failed', 'quorum-back', 'etcd-elected', 'lease-taken'],
   ],
   [
+    'etcd members that cannot reach each other',
+    [{ fault: 'partition', target: 'etcd-1,etcd-2', for: '5s' }, 10],
+    ['quorum-lost etcd', 'quorum-back'],
+  ],
+  [
     'a crashed scheduler',
     [{ fault: 'process-crash', target: 'kube-scheduler-1' }, 25],
     ['process-stopped kube-scheduler-1', 'process-started', 'lease-taken'],

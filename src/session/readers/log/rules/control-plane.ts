@@ -2,7 +2,7 @@
 
 import { parseTime } from '../../../../linux/encodings/time.ts'
 import type { ProcessView } from '../../../projections/diagram-state.ts'
-import { countEtcdMembers } from '../../../projections/outage.ts'
+import { hasEtcdQuorum } from '../../../projections/outage.ts'
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import type { LogRule } from '../entry.ts'
@@ -63,13 +63,11 @@ export const panicRule: LogRule<Recorded<'panic'>> = ({ process: id, during, mes
   fact('panicked', id, { name: before.diagram.processes.get(id)?.kind ?? id, reason: during, message }),
 ]
 
-function hasQuorum({ diagram }: ClusterView): boolean {
-  const { running, quorum } = countEtcdMembers(diagram)
-  return running >= quorum
-}
+const hasQuorum = ({ diagram }: ClusterView): boolean => hasEtcdQuorum(diagram)
 
-export const quorumRule: LogRule<Recorded<'process'>> = ({ target }, before, after) => {
-  if (!after.diagram.members.has(target) || hasQuorum(before) === hasQuorum(after)) return []
+export const quorumRule: LogRule<Recorded<'process'> | Recorded<'fault'>> = (event, before, after) => {
+  const mayAffectQuorum = event.type === 'fault' || after.diagram.members.has(event.target)
+  if (!mayAffectQuorum || hasQuorum(before) === hasQuorum(after)) return []
   return [fact(hasQuorum(after) ? 'quorum-back' : 'quorum-lost', 'etcd')]
 }
 

@@ -63,7 +63,7 @@ const dispatchByEventType: LogRule = (event, before, after) => {
     case 'host':
       return powerRule(event, before, after)
     case 'fault':
-      return faultExpiryRule(event, before, after)
+      return [...faultExpiryRule(event, before, after), ...quorumRule(event, before, after)]
     case 'process':
       return [...processRule(event, before, after), ...quorumRule(event, before, after)]
     case 'raft-state':
