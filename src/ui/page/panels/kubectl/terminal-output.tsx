@@ -19,12 +19,13 @@ import {
   getFullCommandLine,
   useTerminal,
 } from '../../../store/terminal.ts'
-import { useView } from '../../../store/view.ts'
+import { getActiveLesson, useView } from '../../../store/view.ts'
 import { useFollowedPod } from '../../../views/architecture/followed-pod.ts'
 import { replaySlowly } from '../../../views/architecture/walkthrough/slow-replay.ts'
 import { PanelSlotsContext } from '../shared/panel-slots.ts'
 import { CommandHint } from './command-hint.tsx'
 import { ErrorHelp } from './error-help.tsx'
+import { isScriptedLine } from './scripted-line.ts'
 import type { AbortedLine } from './terminal.ts'
 import { useTerminalInput } from './terminal.ts'
 import { truncateOutput } from './truncate-output.ts'
@@ -231,9 +232,10 @@ function replayCommand({ at }: CommandView): void {
   openTerminal()
 }
 
-/** A command's timestamp, and a button that replays its effects in slow motion. */
+/** A command's timestamp, a label if the lesson ran it, and a button that replays it in slow motion. */
 function CommandAside({ command }: { readonly command: CommandView }) {
-  const texts = useTexts().kubectl
+  const { app, kubectl: texts } = useTexts()
+  const isScripted = useView((view) => isScriptedLine(getFullCommandLine(command), getActiveLesson(view)))
   const formatClock = useClockFormatter()
   // Lessons already play their commands slowly, and large clusters (`fleet`) don't support slow motion.
   const canReplay = useView(({ lesson, fleet }) => fleet === null && (lesson === null || lesson.isOffScript))
@@ -249,6 +251,7 @@ function CommandAside({ command }: { readonly command: CommandView }) {
           {texts.replaySlowly}
         </Button>
       ) : null}
+      {isScripted ? <span>{app.scriptedCommand}</span> : null}
       <time>{formatClock(command.at)}</time>
     </span>
   )
