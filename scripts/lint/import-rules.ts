@@ -63,6 +63,8 @@ const SHARED = 'src/session/shared/'
 const DURATIONS = 'src/simulator/localized-duration.ts'
 const LOCALIZED_TEXT = 'src/simulator/localized-text.ts'
 const DECOMPRESS = 'src/linux/encodings/decompress.ts'
+/** Shared so that a link's menu and the projections agree on which faults affect the link. */
+const LINK_FAULTS = 'src/session/projections/link-faults.ts'
 const USER_FILES = 'src/entrypoints/user-files/'
 /** Feature code that both the page and the worker need. */
 const featureSharedFolders = ['experiments', 'practice', 'rehearsals'].map(
@@ -229,7 +231,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/ui/',
-    imports: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS],
+    imports: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS, LINK_FAULTS],
     types: viewTypes,
     packages: pagePackages,
     reason:
@@ -408,7 +410,7 @@ export const pluginFolders: readonly {
 export const pageIsolation = {
   from: ['src/ui/', ...featureUiFolders, 'src/entrypoints/page/'],
   to: [...simulation, ...featureModels, 'src/entrypoints/backend/', 'src/entrypoints/worker/'],
-  except: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS, DECOMPRESS],
+  except: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS, DECOMPRESS, LINK_FAULTS],
   reason: 'Loading the simulation in the page would block the main thread and enlarge the initial bundle.',
 } as const
 

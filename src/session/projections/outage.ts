@@ -1,9 +1,10 @@
 // Detects control plane outages. Every write needs an apiserver and an etcd quorum. In a leader-elected
 // component only the leader is active, so nothing is active for a while after the leader is lost.
 
-import type { FaultView, ProcessView } from './diagram-state.ts'
+import type { ProcessView } from './diagram-state.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
+import { createPartitionCheck } from './partitions.ts'
 
 /** Components that may run several replicas, of which only the Lease holder is active. */
 export const LEADER_ELECTED_KINDS: ReadonlySet<string> = new Set([
@@ -35,22 +36,13 @@ export function countEtcdMembers(diagram: Processes): EtcdMemberCounts {
   }
 }
 
-/** Must agree with `affectsLink` in `shared/link-faults.ts`, which a projection may not import. */
-function separates({ partitionSides }: FaultView, a: ProcessView, b: ProcessView): boolean {
-  if (partitionSides === undefined || a.host === b.host) return false
-  const [left = ['*'], right = ['*']] = partitionSides
-  const isOnSide = (side: readonly string[], { id, host }: ProcessView): boolean =>
-    side.includes('*') || side.includes(id) || side.includes(host)
-  return (isOnSide(left, a) && isOnSide(right, b)) || (isOnSide(left, b) && isOnSide(right, a))
-}
-
 /** True if a running member can reach a majority of the members, including itself. */
 export function hasEtcdQuorum(diagram: ProcessesAndFaults): boolean {
   const { quorum } = countEtcdMembers(diagram)
   const members = getProcessesOfKind(diagram, 'etcd').filter(isOperational)
-  const faults = diagram.faults.values()
+  const isPartitioned = createPartitionCheck(diagram)
   const countReachable = (member: ProcessView): number =>
-    members.filter((peer) => !faults.some((fault) => separates(fault, member, peer))).length
+    members.filter((peer) => !isPartitioned(member.id, peer.id)).length
   return members.some((member) => countReachable(member) >= quorum)
 }
 

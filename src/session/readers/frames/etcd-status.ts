@@ -2,9 +2,9 @@
 
 import { quorumSize } from '../../../cluster/etcd/raft/raft-state.ts'
 import type { MemberView } from '../../projections/diagram-state.ts'
+import type { PartitionCheck } from '../../projections/partitions.ts'
 import type { InFlightMessage } from '../../protocol/frame.ts'
 import type { EtcdStatus } from '../../protocol/status-view.ts'
-import type { PartitionCheck } from './partitions.ts'
 
 type Member = Pick<MemberView, 'id' | 'up' | 'role' | 'term' | 'vote'>
 type Message = Pick<InFlightMessage, 'from' | 'to' | 'deliveredAt'>

@@ -2,8 +2,8 @@
 
 import type { OpenRequestView, ProcessView, WatchView } from '../../projections/diagram-state.ts'
 import type { DiagramTables } from '../../projections/diagram-tables.ts'
+import { createPartitionCheck } from '../../projections/partitions.ts'
 import type { EtcdStatus, WatchState, WatchStates } from '../../protocol/status-view.ts'
-import { createPartitionCheck } from './partitions.ts'
 
 /** The processes to describe, with their watches and open requests. */
 export interface Clients {

@@ -1,8 +1,8 @@
 // Finds the fault targets of a diagram item (a `Subject`), and the active faults that affect it.
 
+import { affectsLink } from '../../../../session/projections/link-faults.ts'
 import type { FaultEntry } from '../../../../session/protocol/calls.ts'
 import type { DiagramState, FaultView, Subject } from '../../../../session/protocol/views.ts'
-import { affectsLink } from '../../../../session/shared/link-faults.ts'
 
 export interface SubjectTarget {
   readonly kinds: readonly FaultEntry['targets'][number][]

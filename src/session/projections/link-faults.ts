@@ -1,10 +1,14 @@
 // Matches the target of a network fault against the link between two processes.
 
-import type { FaultView } from '../protocol/views.ts'
+interface LinkFault {
+  readonly fault: string
+  /** The hosts or process IDs on each side of the `~` in the fault's target. */
+  readonly sides: readonly (readonly string[])[]
+}
 
 /** Returns true if the two ends of a link are on opposite sides of the fault. */
 export function affectsLink(
-  { fault, sides }: Pick<FaultView, 'fault' | 'sides'>,
+  { fault, sides }: LinkFault,
   from: string,
   to: string,
   findHost: (id: string) => string | undefined,
