@@ -197,7 +197,8 @@ export function findStreamUrl(simulator: Simulator, service: string, entryNode?:
   if (stream === undefined) return ''
   const { host, port, path = '/', headers, tls } = stream.request
   const [scheme, defaultPort] = tls === undefined ? ['http', 80] : ['https', 443]
-  const hostname = headers?.host || host || entryNode || stream.balancer?.configuredMachines[0]
+  const [firstNode] = Object.keys(stream.balancer?.machines ?? {})
+  const hostname = headers?.host || host || entryNode || firstNode
   return `${scheme}://${hostname}${port === defaultPort ? '' : `:${port}`}${path}`
 }
 
