@@ -209,7 +209,7 @@ const viewCases = {
   architecture: {
     scenario: 'pod-creation',
     animatedSelector: '.react-flow__viewport, .figure-message-label, .figure-trail > *, .figure-wire-badges',
-    trailSelector: '.figure-message-label, .figure .is-focus-current',
+    trailSelector: '.figure-message-label, .figure :is(.is-focus-current, .is-subject)',
   },
   application: {
     scenario: 'why-this-node',
