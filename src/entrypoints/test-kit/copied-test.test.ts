@@ -79,6 +79,17 @@ test('an exported command that names a generated Pod is allowed to fail during a
   ])
 })
 
+test('an exported test asserts no ready count that depends on where the scheduler put a Pod', async () => {
+  const user = await LabUser.open()
+  await user.type('create deployment web --image=nginx:1.29 --replicas=2')
+  user.think(12)
+  await user.page.call('fault', { fault: 'host-down', target: 'node-2' })
+  await user.skip(70)
+  expect(await user.page.call('export', 'test')).not.toContain('toHaveReady')
+  await user.skip(330)
+  expect(await user.page.call('export', 'test')).toContain("toHaveReady('deployment/web', 2)")
+})
+
 test('the test exported from an imported application passes', async () => {
   const user = await LabUser.open()
   await user.page.call('openApplication', { files: { 'shop.yaml': shop }, machines: { zones: 2 } })

@@ -7,9 +7,10 @@ import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Branch } from '../../../session/history/branch.ts'
 import { parseApiPath } from '../../../session/projections/facts.ts'
 import { objectAt } from '../../../session/readers/diagnosis/cluster-view.ts'
-import { getReadiness, REPLICATED_KINDS } from '../../../session/readers/diagnosis/health.ts'
+import { getReadiness, listPods, REPLICATED_KINDS } from '../../../session/readers/diagnosis/health.ts'
 import type { Json, JsonObject } from '../../../simulator/json.ts'
 import { deepEqual, isJsonArray, isJsonObject } from '../../../simulator/json.ts'
+import { SECOND } from './gaps.ts'
 import type { SessionRecording } from './recording.ts'
 import { formatCall, RawCode, toSource } from './source-text.ts'
 
@@ -152,6 +153,30 @@ function findModifiedObjects(
   return [...modifiedObjects.values()]
 }
 
+/** The node grace period plus the default toleration, after which a failed node's Pods are evicted. */
+const EVICTION_DELAY = 360 * SECOND
+
+/**
+ * Returns false if a fault on a node could leave a different number of Pods ready when the test runs. The
+ * scheduler breaks ties at random, and the time until a node becomes NotReady depends on its last heartbeat.
+ */
+function isReadyCountRepeatable({ clusterAt, end }: SessionRecording, object: KubeObject): boolean {
+  const cluster = clusterAt(end)
+  const { faults, hosts, nodes } = cluster.diagram
+  const workers = nodes.values().filter(({ name }) => hosts.get(name)?.role === 'node')
+  const nodeFaults = faults
+    .values()
+    .filter(({ targetHosts = [] }) => workers.some(({ name }) => targetHosts.includes(name)))
+  if (nodeFaults.length === 0) return true
+  if (workers.some(({ isStale }) => isStale)) return false
+  const hasEvicted = nodeFaults.every(({ since }) => end - since > EVICTION_DELAY)
+  if (object.kind === 'Deployment' && hasEvicted) return true
+  // If every node has the same number of Pods, it doesn't matter how the ties were broken.
+  const pods = listPods(cluster, object)
+  const podCounts = workers.map(({ name }) => pods.filter(({ node }) => node === name).length)
+  return podCounts.every((count) => count === podCounts[0])
+}
+
 /** Returns the assertions as lines of test source. Assertions that advance virtual time come first. */
 export function buildObjectAssertions(branch: Branch, recording: SessionRecording): readonly string[] {
   const cluster = recording.clusterAt(recording.end)
@@ -174,6 +199,10 @@ export function buildObjectAssertions(branch: Branch, recording: SessionRecordin
     for (const path of new Set(removedPaths.map(toSource)))
       immediateAssertions.push(`expect(await ${getCall}).not.toHaveProperty(${path})`)
     if (object.kind !== 'Pod' && !REPLICATED_KINDS.includes(object.kind)) continue
+    if (!isReadyCountRepeatable(recording, object)) {
+      waitingAssertions.push(`// Left out, because a node fault makes it vary: the ready Pods of ${name}`)
+      continue
+    }
     // If the API status differs from what is running on the nodes, the ready count is about to change, so it
     // is not asserted.
     const { recorded, running } = getReadiness(cluster, object)

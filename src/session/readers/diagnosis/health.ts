@@ -33,7 +33,7 @@ export const subjectOf = ({ kind, metadata: { namespace, name } }: KubeObject): 
   [kind, ...(namespace === undefined ? [] : [namespace]), name].join('/')
 
 /** Returns the Pods of a workload, or the Pod itself if the object is a Pod. */
-function listPods({ diagram }: ClusterView, { kind, metadata }: KubeObject): readonly PodView[] {
+export function listPods({ diagram }: ClusterView, { kind, metadata }: KubeObject): readonly PodView[] {
   const ownerKey = `${kind}/${metadata.name}`
   const children = diagram.workloads
     .values()
