@@ -13,7 +13,7 @@ import { Container, ExpandedPod } from '../frame/expanded-pod.tsx'
 import { Frame } from '../frame/frame.tsx'
 import { Machines } from '../frame/machines.tsx'
 import { startTimeOf, usePods } from '../frame/participants.ts'
-import { PodChips } from '../frame/pods.tsx'
+import { PodChips, PodSlots } from '../frame/pods.tsx'
 import { useApplicationDetail } from '../frame/use-application-detail.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { detailViewTexts } from '../texts.ts'
@@ -25,13 +25,13 @@ const MAX_VIOLATIONS = 4
 export function Security() {
   const detail = useApplicationDetail('security')
   if (detail === null) return null
-  const { deployment, privileges } = detail
+  const { deployment } = detail
   return (
     <Frame
       figure={FIGURE}
       band={<Band aside={<UnscheduledPods />}>{deployment && <Admission deployment={deployment} />}</Band>}
     >
-      <Machines>{(host) => <Pods host={host} privileges={privileges} />}</Machines>
+      <Machines>{(host) => <Pods host={host} detail={detail} />}</Machines>
     </Frame>
   )
 }
@@ -84,11 +84,16 @@ function Admission({ deployment }: { readonly deployment: NonNullable<SecurityDe
 }
 
 /** Expands the newest Pods, and draws the others as chips. */
-function Pods({ host, privileges }: { readonly host: string } & Pick<SecurityDetail, 'privileges'>) {
-  const maxExpanded = useFigureViewport().isNarrow ? 1 : 2
+function Pods({ host, detail }: { readonly host: string; readonly detail: SecurityDetail }) {
+  const { deployment, privileges } = detail
+  const { isNarrow, isShort } = useFigureViewport()
+  const maxExpanded = isNarrow ? 1 : 2
   const pods = usePods()
     .filter(({ node }) => node === host)
     .toSorted((a, b) => startTimeOf(a) - startTimeOf(b))
+  // A small figure has no space for an expanded Pod below the admission check.
+  if (isNarrow && isShort && deployment && deployment.level !== 'privileged')
+    return <PodSlots pods={pods} reservedSlots={2} />
   return (
     <div className="security-pods">
       {pods.slice(-maxExpanded).map((pod) => {
