@@ -13,6 +13,7 @@ import { NodePlate, NodeTitle } from '../../../drawing/shapes/node-plate.tsx'
 import { NodeShape } from '../../../drawing/shapes/shapes.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
+import type { View } from '../../../store/view.ts'
 import { useView } from '../../../store/view.ts'
 import { detailViewTexts } from '../texts.ts'
 import { useNodes, usePods, useVisibleProcesses } from './participants.ts'
@@ -102,18 +103,22 @@ export function Machine({
 const MISSED_HEARTBEAT_SECONDS = 11
 const MICROS_PER_SECOND = 1_000_000
 
+function getLeaseAgeSeconds({ diagram, clock }: View, host: string): number {
+  const renewedAt = diagram.nodes[host]?.renewedAt ?? clock.now
+  return Math.max(0, Math.floor((clock.now - renewedAt) / MICROS_PER_SECOND))
+}
+
+const isSilent = (view: View, host: string): boolean =>
+  view.diagram.hosts[host]?.up === false || getLeaseAgeSeconds(view, host) > MISSED_HEARTBEAT_SECONDS
+
 /** Shows a node's heartbeat as an arrow, or the age of its Lease once the heartbeat has stopped. */
 function Heartbeat({ host, isVisible }: { readonly host: string; readonly isVisible: boolean }) {
   const texts = useTexts(detailViewTexts)
   const formatDuration = useRoundedDurationFormatter()
-  const hasPower = useView(({ diagram }) => diagram.hosts[host]?.up !== false)
-  const seconds = useView(({ diagram, clock }) => {
-    const renewedAt = diagram.nodes[host]?.renewedAt ?? clock.now
-    return Math.max(0, Math.floor((clock.now - renewedAt) / MICROS_PER_SECOND))
-  })
+  const hasStopped = useView((view) => isSilent(view, host))
+  const seconds = useView((view) => getLeaseAgeSeconds(view, host))
   const age = formatDuration(seconds * MICROS_PER_SECOND)
-  if (hasPower && seconds <= MISSED_HEARTBEAT_SECONDS)
-    return isVisible ? <span className="heartbeat" /> : null
+  if (!hasStopped) return isVisible ? <span className="heartbeat" /> : null
   return <span className="heartbeat is-silent">{texts.noHeartbeat(age)}</span>
 }
 
@@ -140,9 +145,11 @@ export function Machines({
 }: MachinesProps) {
   const pods = usePods()
   const verdicts = useVerdicts()
+  const hosts = useNodes()
+  const hasSeveralSilent = useView((view) => hosts.filter((host) => isSilent(view, host)).length > 1)
   return (
-    <div className="machines">
-      {useNodes().map((host) => {
+    <div className="machines" data-several-silent={hasSeveralSilent}>
+      {hosts.map((host) => {
         const isCollapsed = expandedNodes?.includes(host) === false
         const verdict = verdicts?.nodes.find(({ node }) => node === host)
         return (
