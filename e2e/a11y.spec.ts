@@ -209,7 +209,9 @@ const viewCases = {
   architecture: {
     scenario: 'pod-creation',
     animatedSelector: '.react-flow__viewport, .figure-message-label, .figure-trail > *, .figure-wire-badges',
-    trailSelector: '.figure-message-label, .figure :is(.is-focus-current, .is-subject)',
+    // The last frame has no current step. It emphasizes the whole trail again, starting with step 1.
+    trailSelector:
+      '.figure-message-label, .figure :is(.is-focus-current, .is-subject, [data-step="1"][data-level="round"])',
   },
   application: {
     scenario: 'why-this-node',
