@@ -3,6 +3,7 @@
 
 import type { KubeObject, Node, Pod, Service } from '../../../cluster/api/objects.ts'
 import { isMirrorPod } from '../../../cluster/api/static-pods.ts'
+import { quorumSize } from '../../../cluster/etcd/raft/raft-state.ts'
 import { findIgnoredFlags } from '../../../cluster/node/machine/ignored-flags.ts'
 import type { RequestPath } from '../../projections/request-paths.ts'
 import { isEtcdConnectionStalled } from '../stalled-etcd-connection.ts'
@@ -310,7 +311,7 @@ const checkEtcdRedundancy: Check = (cluster) => {
       ...findPartitionsBetween(cluster, member.host, leader?.host ?? member.host),
     ])
     .filter((causes) => causes.length > 0)
-  const quorum = Math.floor(members.length / 2) + 1
+  const quorum = quorumSize(members.length)
   const failureTolerance = members.length - memberFailures.length - quorum
   if (failureTolerance < 0) return []
   const isFailingOver = isEtcdConnectionStalled(cluster.view.diagram, cluster.view.now)

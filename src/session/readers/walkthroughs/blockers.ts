@@ -1,6 +1,7 @@
 // Decides whether the components that a step requires can run, and which repair comes first if they can't.
 // Every caption that blames a machine or a fault gets it from here.
 
+import { quorumSize } from '../../../cluster/etcd/raft/raft-state.ts'
 import type { ProcessView } from '../../projections/diagram-state.ts'
 import type { DiagramTables } from '../../projections/diagram-tables.ts'
 import { isOperational, LEADER_ELECTED_KINDS } from '../../projections/outage.ts'
@@ -39,7 +40,7 @@ function findCauses(process: ProcessView, { hosts, faults }: DiagramTables): rea
 
 export function getAvailability(actor: Actor, diagram: DiagramTables): Blocker {
   const replicas = listReplicas(actor, diagram)
-  const needed = actor === ETCD ? Math.floor(replicas.length / 2) + 1 : 1
+  const needed = actor === ETCD ? quorumSize(replicas.length) : 1
   const causes = replicas.flatMap((process) => findCauses(process, diagram))
   return { actor, total: replicas.length, needed, causes }
 }

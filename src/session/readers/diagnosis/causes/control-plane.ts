@@ -2,6 +2,7 @@
 // kube-apiserver, and then etcd. Each function returns all the causes it finds, or an empty list.
 
 import { LEADER_ELECTION_LOST } from '../../../../cluster/api/component-container.ts'
+import { quorumSize } from '../../../../cluster/etcd/raft/raft-state.ts'
 import type { ProcessView } from '../../../projections/diagram-state.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { SECOND, shortenMessage } from '../cluster.ts'
@@ -117,7 +118,7 @@ function diagnoseEtcdAccess(cluster: ClusterIndex, host: string): Findings {
   const canReach = (source: string, target: string): boolean =>
     findPartitionsBetween(cluster, source, target).length === 0
   const possibleLeaders = hosts.filter(
-    (candidate) => hosts.filter((target) => canReach(candidate, target)).length > members.length / 2,
+    (candidate) => hosts.filter((target) => canReach(candidate, target)).length >= quorumSize(members.length),
   )
   // With stacked etcd, an apiserver uses only the member on its own machine.
   const localMember = members.find((member) => member.host === host)
@@ -239,7 +240,7 @@ function findMissingQuorum(cluster: ClusterIndex, causesByMember: readonly Findi
   const downMembers = causesByMember.filter((causes) => causes.length > 0)
   const total = causesByMember.length
   const running = total - downMembers.length
-  const quorum = Math.floor(total / 2) + 1
+  const quorum = quorumSize(total)
   if (total === 0 || running >= quorum) return []
   if (total === 1) return downMembers.flat()
   const faultIdsByMember = downMembers
