@@ -85,7 +85,7 @@ function NodeRow({ host, verdicts, hasScore }: RowProps) {
       <Machine host={host} aside={aside} className="scores-node">
         <div className="scores-track">
           {pods
-            .filter(({ node, ended }) => node === host && !ended)
+            .filter(({ node, ended, existsInApi }) => node === host && existsInApi && !ended)
             .map((pod) => (
               <ScaledPod key={pod.uid} pod={pod} allocatable={allocatable} />
             ))}
