@@ -156,7 +156,10 @@ export async function finishExam(tasks: readonly Task[]): Promise<void> {
 /** Grades the tasks whose grading failed, for example because their files couldn't be downloaded. */
 export async function retryGrading(tasks: readonly Task[]): Promise<void> {
   if (useExam.getState().phase !== 'over' || tasks.length === 0) return
-  useExam.setState({ phase: 'judging' })
+  const graded = Object.entries(useExam.getState().results).filter(
+    ([, { isUngraded }]) => isUngraded !== true,
+  )
+  useExam.setState({ phase: 'judging', results: Object.fromEntries(graded) })
   await gradeRemainingTasks(tasks)
 }
 
