@@ -71,6 +71,8 @@ export interface NodeView {
    * kube-apiserver, use the Lease to detect a failed node.
    */
   readonly renewedAt: number | null
+  /** The time at which the next renewal counts as missed, or null if the node has no Lease yet. */
+  readonly renewalDeadline: number | null
   /** In millicores and bytes. `requested` is the sum over the node's Pods. */
   readonly cpu: { readonly requested: number; readonly allocatable: number }
   readonly memory: { readonly requested: number; readonly allocatable: number }

@@ -8,6 +8,7 @@ import { podRequests, sumRequests } from '../../cluster/api/quota/pod-requests.t
 import { getKubeletPodUid } from '../../cluster/api/static-pods.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
+import { seconds } from '../../simulator/micros.ts'
 import type { RecordedEvent } from '../../simulator/trace.ts'
 import type { ContainerView, NodeView, PodView, RunIntervals, WorkloadView } from './diagram-state.ts'
 import type { DiagramTables } from './diagram-tables.ts'
@@ -257,6 +258,7 @@ function reduceNode(diagram: DiagramTables, event: StorageEvent, name: string): 
     acceptedPods: getAcceptedPods(node),
     podCIDR: node.spec.podCIDR ?? null,
     renewedAt: existing?.renewedAt ?? null,
+    renewalDeadline: existing?.renewalDeadline ?? null,
     cpu: {
       requested: existing?.cpu.requested ?? 0,
       allocatable: milliValue(node.status.allocatable?.cpu ?? '0'),
@@ -271,6 +273,8 @@ function reduceNode(diagram: DiagramTables, event: StorageEvent, name: string): 
 }
 
 const NODE_LEASE_PREFIX = 'kube-node-lease/'
+/** A healthy kubelet renews its Lease every 10 s. The rest allows for jitter and a slow write. */
+const MAX_RENEWAL_INTERVAL = seconds(12)
 
 /** Each kubelet renews the Lease of its node every 10 s. */
 function reduceNodeLease(
@@ -285,12 +289,9 @@ function reduceNodeLease(
   // When etcd regains quorum, it may commit a renewal long after the node lost power. Use the Lease's
   // `renewTime` in that case.
   const isHostDown = diagram.hosts.get(node.name)?.up === false
-  const renewedAt = isHostDown ? (parseTime((object as Lease).spec?.renewTime ?? '') ?? at) : at
-  return withTable(
-    diagram,
-    'nodes',
-    diagram.nodes.put(node.name, { ...node, renewedAt: Math.min(at, renewedAt) }),
-  )
+  const renewedAt = isHostDown ? Math.min(at, parseTime((object as Lease).spec?.renewTime ?? '') ?? at) : at
+  const renewalDeadline = renewedAt + MAX_RENEWAL_INTERVAL
+  return withTable(diagram, 'nodes', diagram.nodes.put(node.name, { ...node, renewedAt, renewalDeadline }))
 }
 
 function getAcceptedPods({ spec }: Node): NodeView['acceptedPods'] {

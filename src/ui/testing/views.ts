@@ -11,6 +11,7 @@ export const nodeView = (name: string, fields: Partial<NodeView> = {}): NodeView
   hasNoExecuteTaint: false,
   podCIDR: null,
   renewedAt: null,
+  renewalDeadline: null,
   cpu: { requested: 0, allocatable: 2000 },
   memory: { requested: 0, allocatable: 4_000_000_000 },
   podCapacity: 110,

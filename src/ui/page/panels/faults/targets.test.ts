@@ -37,6 +37,7 @@ const diagram: DiagramState = {
       acceptedPods: 'any',
       podCIDR: null,
       renewedAt: null,
+      renewalDeadline: null,
       cpu: { requested: 0, allocatable: 0 },
       memory: { requested: 0, allocatable: 0 },
       podCapacity: 110,

@@ -99,8 +99,6 @@ export function Machine({
   )
 }
 
-/** A healthy kubelet renews its Lease every 10 s. */
-const MISSED_HEARTBEAT_SECONDS = 11
 const MICROS_PER_SECOND = 1_000_000
 
 function getLeaseAgeSeconds({ diagram, clock }: View, host: string): number {
@@ -108,8 +106,9 @@ function getLeaseAgeSeconds({ diagram, clock }: View, host: string): number {
   return Math.max(0, Math.floor((clock.now - renewedAt) / MICROS_PER_SECOND))
 }
 
-const isSilent = (view: View, host: string): boolean =>
-  view.diagram.hosts[host]?.up === false || getLeaseAgeSeconds(view, host) > MISSED_HEARTBEAT_SECONDS
+const isSilent = ({ diagram, clock }: View, host: string): boolean =>
+  diagram.hosts[host]?.up === false ||
+  clock.now >= (diagram.nodes[host]?.renewalDeadline ?? Number.POSITIVE_INFINITY)
 
 /** Shows a node's heartbeat as an arrow, or the age of its Lease once the heartbeat has stopped. */
 function Heartbeat({ host, isVisible }: { readonly host: string; readonly isVisible: boolean }) {
