@@ -6,13 +6,12 @@ import type { CallArguments } from '../../session/protocol/calls.ts'
 import type { LessonView } from '../../session/protocol/views.ts'
 import { call, request } from './backend.ts'
 import { closeTerminal, setLab } from './mode.ts'
+import { prefersReducedMotion } from './reduced-motion.ts'
 import { select } from './selection.ts'
 import { getActiveLesson, useView, waitForView } from './view.ts'
 
 /** Returns the lesson that the learner is following, or null. */
 export const useActiveLesson = (): LessonView | null => useView(getActiveLesson)
-
-const prefersReducedMotion = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
 /**
  * Call this when a step may have started. It clears the selection, and skips the animation if the user

@@ -1,6 +1,7 @@
 // Animates transitions between layouts.
 
 import { useEffect, useState } from 'react'
+import { prefersReducedMotion } from '../../store/reduced-motion.ts'
 import { interpolate } from './interpolate.ts'
 import type { Grid } from './layout/grid.ts'
 
@@ -9,8 +10,6 @@ const DURATION_MILLIS = 800
 const MAX_ANIMATED_ROWS = 10
 
 const easeOut = (progress: number): number => 1 - (1 - progress) ** 3
-
-const prefersReducedMotion = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
 interface Transition {
   readonly target: Grid | null

@@ -12,6 +12,7 @@ import { RowList } from './row-list.tsx'
 import './sequence.css'
 import type { RefObject } from 'react'
 import { call } from '../../store/backend.ts'
+import { prefersReducedMotion } from '../../store/reduced-motion.ts'
 import { useBackendQuery } from '../../store/use-backend-query.ts'
 import { SequenceDiagram } from './sequence-diagram.tsx'
 
@@ -97,10 +98,9 @@ function scrollRowIntoView(scroller: HTMLElement, top: number, height: number): 
   const visibleHeight = scroller.clientHeight - headerHeight
   const isVisible = top >= scroller.scrollTop && top + height <= scroller.scrollTop + visibleHeight
   if (isVisible) return
-  const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)').matches
   scroller.scrollTo({
     top: Math.max(0, top + height - visibleHeight * 0.7),
-    behavior: prefersReducedMotion ? 'auto' : 'smooth',
+    behavior: prefersReducedMotion() ? 'auto' : 'smooth',
   })
 }
 

@@ -4,6 +4,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { Button } from '../../../design/controls/button.tsx'
 import { useLanguage, useTexts } from '../../../i18n/use-texts.ts'
+import { prefersReducedMotion } from '../../../store/reduced-motion.ts'
 import { select } from '../../../store/selection.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepZeroReplay } from '../followed-pod.ts'
@@ -26,8 +27,6 @@ import type { VisibleMessage } from './messages-in-flight.ts'
 import { listVisibleMessages } from './messages-in-flight.ts'
 import type { Route } from './routes.ts'
 import { routeMessage } from './routes.ts'
-
-const prefersReducedMotion = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
 /**
  * Returns the visible messages, updated on each animation frame during playback. With reduced motion, only
