@@ -230,11 +230,16 @@ for (const [view, viewCase] of sampleRows(Object.entries(viewCases), 2, 1))
     // `lesson.beats` is the number of steps, and `lesson.beat` is the current step.
     const stepCount = (await vitrine.state()).lesson?.beats ?? 0
     for (let step = 1; step < stepCount; ) {
-      const { millis, trailCount, distinctFrames } = await page.evaluate(
+      const { nextCalls, trailCount, distinctFrames } = await page.evaluate(
         async ({ animatedSelector, trailSelector }) => {
-          const startedAt = performance.now()
+          const { postMessage } = Worker.prototype
+          let nextCalls = 0
+          Worker.prototype.postMessage = function (message) {
+            if (message.name === 'next') nextCalls++
+            postMessage.call(this, message)
+          }
           await window.vitrine!.next()
-          const duration = performance.now() - startedAt
+          Worker.prototype.postMessage = postMessage
           const snapshots = new Set<string>()
           for (let frame = 0; frame < 12; frame++) {
             await new Promise(requestAnimationFrame)
@@ -246,7 +251,7 @@ for (const [view, viewCase] of sampleRows(Object.entries(viewCases), 2, 1))
             )
           }
           const trails = document.querySelectorAll(trailSelector)
-          return { millis: duration, trailCount: trails.length, distinctFrames: snapshots.size }
+          return { nextCalls, trailCount: trails.length, distinctFrames: snapshots.size }
         },
         viewCase,
       )
@@ -256,7 +261,7 @@ for (const [view, viewCase] of sampleRows(Object.entries(viewCases), 2, 1))
       if (lesson?.beat === step) continue
       step = lesson?.beat ?? stepCount
       expect(trailCount, `step ${step}: visible message paths`).toBeGreaterThan(0)
-      expect(millis).toBeLessThan(2_000)
+      expect(nextCalls, `step ${step}: one call starts it, and another skips its animation`).toBe(2)
     }
   })
 
