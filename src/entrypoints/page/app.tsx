@@ -28,6 +28,7 @@ import { useView } from '../../ui/store/view.ts'
 import { STEP_PAUSE_MILLIS } from '../../ui/views/architecture/walkthrough/navigation.ts'
 import {
   useIsBandLayout,
+  useIsCompactLayout,
   useIsWalkthroughLayout,
 } from '../../ui/views/architecture/walkthrough/page-layout.ts'
 import { ApplicationTab } from './application-tab.tsx'
@@ -154,6 +155,7 @@ function Page() {
   const activeView = useActiveView()
   const hasColumn = !embed || hasLesson || activeView === 'packet'
   const isBandLayout = useIsBandLayout()
+  const isCompactLayout = useIsCompactLayout()
   const isWalkthroughLayout = useIsWalkthroughLayout()
   // Toggling a switch in the Architecture view also leaves the lesson, but the diagram keeps its size until
   // the user opens the terminal.
@@ -196,6 +198,7 @@ function Page() {
         className="work"
         data-view={activeView}
         data-band={isBandLayout}
+        data-compact-lesson={isCompactLayout}
         data-walkthrough={isWalkthroughLayout}
         data-follows-lesson={followsLesson}
         data-output={explainsOutput}

@@ -14,7 +14,7 @@ import { useActiveView } from '../../ui/store/active-view.ts'
 import { openTerminal, useMode } from '../../ui/store/mode.ts'
 import { getFullCommandLine, SIGINT_EXIT_CODE, useTerminal } from '../../ui/store/terminal.ts'
 import { getActiveLesson, useView } from '../../ui/store/view.ts'
-import { useIsBandLayout } from '../../ui/views/architecture/walkthrough/page-layout.ts'
+import { useIsBandLayout, useIsCompactLayout } from '../../ui/views/architecture/walkthrough/page-layout.ts'
 
 /** More lines would crowd out the diagram. The terminal shows the full output. */
 const MAX_LINES = 8
@@ -89,7 +89,8 @@ interface RowProps {
 function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand }: RowProps) {
   const texts = useTexts().app
   const isPresenting = useMode((mode) => mode.present)
-  const isFullWidth = useIsBandLayout()
+  const isBandLayout = useIsBandLayout()
+  const isFullWidth = useIsCompactLayout() || isBandLayout
   const highlights = useView(({ lesson }) => lesson?.highlightPatterns ?? NO_HIGHLIGHTS)
   const isScripted = useView((view) => {
     const lesson = getActiveLesson(view)

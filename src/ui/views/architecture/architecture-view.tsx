@@ -33,7 +33,7 @@ import { ServiceLines } from './boxes/service.tsx'
 import { endStepZeroReplay, skipsStepPauses, useFollowedPod } from './followed-pod.ts'
 import { clamp, FONT_SIZE } from './layout/geometry.ts'
 import { MessageLayer } from './messages/message-layer.tsx'
-import { FigureContext, useLaidOutFigure, useMinHeight } from './use-figure.ts'
+import { FigureContext, useFitsCompactLayout, useLaidOutFigure, useMinHeight } from './use-figure.ts'
 import type { WireEdge } from './watch-and-request-lines.tsx'
 import { edgeTypes, getWireLink, toFlowEdges } from './watch-and-request-lines.tsx'
 
@@ -165,8 +165,13 @@ function Diagram({ width, height }: Size) {
     height / (isPresentationMode ? PRESENTATION_HEIGHT : FULL_SIZE.height),
   )
   const preferredScale = clamp(fitScale, isPresentationMode ? PRESENTATION_SCALE : 1, MAX_SCALE)
+  const minScale = useFitsCompactLayout(width, height, PRESENTATION_SCALE) ? PRESENTATION_SCALE : 1
   // A presentation remote can't scroll, so an enlarged figure shrinks if part of it would be cut off.
-  const scale = clamp((preferredScale * height) / useMinHeight(width, preferredScale), 1, preferredScale)
+  const scale = clamp(
+    (preferredScale * height) / useMinHeight(width, preferredScale),
+    minScale,
+    preferredScale,
+  )
   const [isOverSwitch, setIsOverSwitch] = useState(false)
   const figure = useLaidOutFigure(width, height, scale, isOverSwitch)
   const serviceCard = figure.boxes.find(({ type }) => type === 'service')?.rect

@@ -17,6 +17,7 @@ import type { ControlPlaneScene, Figure, Scene } from './layout/figure.ts'
 import { layOut } from './layout/index.ts'
 import { selectTrail } from './trail/use-trail.ts'
 import { useSelected } from './use-selected.ts'
+import { useIsCompactLayout } from './walkthrough/page-layout.ts'
 
 export interface ScaledFigure extends Figure {
   /** Pixels per layout unit. */
@@ -148,6 +149,18 @@ export function useMinHeight(width: number, scale: number): number {
   return useMemo(() => layOut(scene).height * scale, [scene, scale])
 }
 
+/** True if the page uses the compact layout, and the figure fits at `scale`, even if it has to omit parts. */
+export function useFitsCompactLayout(width: number, height: number, scale: number): boolean {
+  const isCompact = useIsCompactLayout()
+  const scene = useSelected((view) =>
+    isCompact ? buildScene(view, Math.floor(width / scale), Math.floor(height / scale), '') : null,
+  )
+  return useMemo(
+    () => scene !== null && layOut({ ...scene, isFooterOptional: true }).height <= scene.height,
+    [scene],
+  )
+}
+
 /**
  * Lays out the figure for the available `width` and `height`, in pixels.
  * @param holdsColumns true to keep the nodes where they are, because the pointer is on a switch
@@ -175,5 +188,9 @@ export function useLaidOutFigure(
     // because a lost backend is reported elsewhere.
     if (fleetScenario !== null) call('focus', { nodes: scene.nodes, pods: [] }).catch(() => undefined)
   }, [fleetScenario, scene])
-  return useMemo(() => ({ ...layOut(scene), scale }), [scene, scale])
+  const isFooterOptional = useIsCompactLayout()
+  return useMemo(
+    () => ({ ...layOut({ ...scene, isFooterOptional }), scale }),
+    [scene, isFooterOptional, scale],
+  )
 }

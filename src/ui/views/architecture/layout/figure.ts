@@ -36,6 +36,8 @@ export interface Scene {
   readonly hasUnscheduledPod: boolean
   /** True if a Service receives requests. */
   readonly hasTraffic: boolean
+  /** True if the labels and the legend below the nodes may be left out to save height. */
+  readonly isFooterOptional?: boolean
   /** True while the scheduler shows its scores. */
   readonly isScheduling: boolean
 }

@@ -7,6 +7,7 @@ import { bottom, rect, right } from './geometry.ts'
 export function layOutFrame(
   { width }: Scene,
   { columns, etcd, controlPlane, workers, kubectl, grow }: Tiers,
+  hasFooter: boolean,
 ): FigurePart {
   const pad = columns.hasSideLabels ? grow(4, 7) : 3
   const frame = rect(
@@ -21,6 +22,11 @@ export function layOutFrame(
     gapHeight >= 20
       ? rect(right(workers) - 84, controlPlane.y - 20, 84, 16)
       : rect(30, controlPlane.y - 22, sideWidth - 30, 16)
+  const footer: readonly Box[] = [
+    { id: 'actualState', type: 'heading', rect: rect(8, bottom(workers) + 2, 84, 18) },
+    { id: 'workers', type: 'label', rect: rect(92, bottom(workers) + 2, 84, 18) },
+    { id: 'legend', type: 'legend', rect: rect(width - 178, bottom(workers) + 2, 170, 18) },
+  ]
   const labels: readonly Box[] = columns.hasSideLabels
     ? [
         { id: 'notch', type: 'notch', rect: rect(0, 0, etcd.x - pad, controlPlane.y - pad) },
@@ -41,9 +47,7 @@ export function layOutFrame(
           rect: rect(right(kubectl) + 10, kubectl.y, width - right(kubectl) - 104, 24),
         },
         { id: 'controlPlane', type: 'label', rect: rect(width - 92, kubectl.y, 84, 24) },
-        { id: 'actualState', type: 'heading', rect: rect(8, bottom(workers) + 2, 84, 18) },
-        { id: 'workers', type: 'label', rect: rect(92, bottom(workers) + 2, 84, 18) },
-        { id: 'legend', type: 'legend', rect: rect(width - 178, bottom(workers) + 2, 170, 18) },
+        ...(hasFooter ? footer : []),
       ]
   return {
     boxes: [

@@ -16,13 +16,16 @@ const MAX_HUB_NODES = 3
 export function layOut(requestedScene: Scene): Figure {
   const scene = { ...requestedScene, width: Math.max(requestedScene.width, MIN_WIDTH) }
   const figure = layOutTiers(scene)
-  if (figure.height <= scene.height || !scene.hasTraffic) return figure
-  // The Service is left out if that avoids scrolling.
-  const shorterFigure = layOutTiers({ ...scene, hasTraffic: false })
-  return shorterFigure.height <= scene.height ? shorterFigure : figure
+  if (figure.height <= scene.height) return figure
+  // The footer and then the Service are left out if that avoids scrolling.
+  const hasFooter = scene.isFooterOptional !== true
+  const shorterFigures = [scene, { ...scene, hasTraffic: false }].map((option) =>
+    layOutTiers(option, hasFooter),
+  )
+  return shorterFigures.find(({ height }) => height <= scene.height) ?? figure
 }
 
-function layOutTiers(scene: Scene): Figure {
+function layOutTiers(scene: Scene, hasFooter = true): Figure {
   const { width, controlPlanes, nodes } = scene
   const columns = layOutColumns(scene)
   const { area, hasSideLabels } = columns
@@ -40,7 +43,7 @@ function layOutTiers(scene: Scene): Figure {
     controlPlane: hub === undefined ? getBarsHeight(scene, controlPlaneWidth) : HUB_HEIGHT,
     lowerGap: hub === undefined ? [24, 42] : [38, 58],
     workers: getWorkersHeight(scene, columns),
-    footer: hasSideLabels ? [2, 8] : [20, 22],
+    footer: hasSideLabels || !hasFooter ? [2, 8] : [20, 22],
   } satisfies Record<string, HeightRange>
   const minHeight = Object.values(heights).reduce((sum, [min]) => sum + min, 0)
   const maxHeight = Object.values(heights).reduce((sum, [, max]) => sum + max, 0)
@@ -67,7 +70,7 @@ function layOutTiers(scene: Scene): Figure {
   const etcdPart = layOutEtcd(scene, tiers)
   const workers = layOutWorkers(scene, tiers)
   const parts = mergeParts(
-    layOutFrame(scene, tiers),
+    layOutFrame(scene, tiers, hasFooter),
     etcdPart,
     hub === undefined
       ? layOutBars(scene, tiers, etcdPart.bounds, workers.ports)

@@ -28,26 +28,42 @@ function subscribeToResize(onResize: () => void): () => void {
   return () => window.removeEventListener('resize', onResize)
 }
 
+const useIsSmallProjector = (): boolean =>
+  useSyncExternalStore(subscribeToResize, () => innerWidth <= SMALL_PROJECTOR_WIDTH)
+
+/** The commands and text of a custom lesson, a challenge, a summary or an error can be of any length. */
+const isAtBuiltInStep = ({ lesson, scenario }: View): boolean =>
+  lesson?.isOffScript === false &&
+  scenario?.hasSteps !== true &&
+  lesson.challenge === null &&
+  lesson.phase !== 'end' &&
+  lesson.error === null
+
 function fitsInBand(view: View, isSmallProjector: boolean): boolean {
   const { lesson, scenario } = view
   if (lesson === null || lesson.isOffScript) return isExploring(view)
   // At 1024 × 768, a band, a command's output and a legible figure don't fit above each other. Most lessons
   // often show output, so their text stays at the side throughout.
   if (isSmallProjector && (lesson.readsOutput || scenario?.teachesCreationSteps !== true)) return false
-  // The commands and text of a custom lesson can be of any length.
-  return (
-    scenario?.hasSteps !== true &&
-    lesson.challenge === null &&
-    lesson.phase !== 'end' &&
-    lesson.error === null
-  )
+  return isAtBuiltInStep(view)
 }
 
 /** True if a presented figure takes the full width, and the side column becomes a band above it. */
 export function useIsBandLayout(): boolean {
   const isPresenting = useMode(({ present }) => present)
   const hasSelection = useSelection(({ selected }) => selected !== null)
-  const isSmallProjector = useSyncExternalStore(subscribeToResize, () => innerWidth <= SMALL_PROJECTOR_WIDTH)
+  const isSmallProjector = useIsSmallProjector()
   const fits = useView((view) => fitsInBand(view, isSmallProjector))
   return useActiveView() === 'architecture' && isPresenting && fits && !hasSelection
+}
+
+/**
+ * True if a lesson's text is beside the figure on a small projector. To keep the labels legible, expanded
+ * output then spans the window, where it needs fewer lines, and the figure omits parts before it shrinks.
+ */
+export function useIsCompactLayout(): boolean {
+  const isPresenting = useMode(({ present }) => present)
+  const isSmallProjector = useIsSmallProjector()
+  const hasTextBeside = useView((view) => isAtBuiltInStep(view) && !fitsInBand(view, isSmallProjector))
+  return useActiveView() === 'architecture' && isPresenting && hasTextBeside
 }
