@@ -47,6 +47,15 @@ export function setCondition<T extends Condition>(
   return list.map((candidate, i) => (i === index ? updated : candidate))
 }
 
+/**
+ * Returns the `status` of a strategic merge patch that sets one condition. Like client-go's two-way patches, it
+ * states the order, without which the merge would put a new condition first.
+ */
+export const buildConditionPatch = (conditions: readonly Condition[] | undefined, condition: Condition) => ({
+  '$setElementOrder/conditions': setCondition(conditions, condition).map(({ type }) => ({ type })),
+  conditions: [condition],
+})
+
 export function removeCondition<T extends Condition>(
   conditions: readonly T[] | undefined,
   type: string,

@@ -4,7 +4,8 @@
 
 import { formatTime } from '../../linux/encodings/time.ts'
 import type { Task } from '../../simulator/task.ts'
-import { isConditionTrue } from '../api/conditions.ts'
+import type { Condition } from '../api/conditions.ts'
+import { buildConditionPatch, isConditionTrue } from '../api/conditions.ts'
 import type { Node, Pod } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { NODES, PODS } from '../api/resources.ts'
@@ -161,7 +162,10 @@ function* sync(key: string): Task<SyncResult> {
   // A finalizer may keep the Pod, which would stay Running forever without a kubelet to change its phase.
   if (!isTerminal(pod)) {
     const { uid, generation } = pod.metadata
-    const disruption = reason === 'orphaned' ? { conditions: [yield* buildOrphanCondition(generation)] } : {}
+    const disruption =
+      reason === 'orphaned'
+        ? buildConditionPatch(pod.status.conditions, yield* buildOrphanCondition(generation))
+        : {}
     const body = { metadata: { uid }, status: { phase: 'Failed', ...disruption } }
     const patchResult = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
     if (failedWith(patchResult, 'NotFound')) return undefined
@@ -178,7 +182,7 @@ function* isNodeDeleted(nodeName: string): Task<boolean> {
   return failedWith(yield* api.get(NODES, null, nodeName), 'NotFound')
 }
 
-function* buildOrphanCondition(generation: number | undefined): Task<object> {
+function* buildOrphanCondition(generation: number | undefined): Task<Condition> {
   return {
     type: 'DisruptionTarget',
     ...(generation === undefined ? {} : { observedGeneration: generation }),

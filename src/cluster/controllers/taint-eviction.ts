@@ -5,7 +5,7 @@ import { formatTime } from '../../linux/encodings/time.ts'
 import { deepEqual } from '../../simulator/json.ts'
 import { seconds } from '../../simulator/micros.ts'
 import type { Task } from '../../simulator/task.ts'
-import { findCondition } from '../api/conditions.ts'
+import { buildConditionPatch, findCondition } from '../api/conditions.ts'
 import type { Node, Pod, Taint, Toleration } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { NODES, PODS } from '../api/resources.ts'
@@ -178,7 +178,7 @@ function* addDisruptionCondition({ metadata, status }: Pod): Task<string | null>
     message: 'Taint manager: deleting due to NoExecute taint',
     lastTransitionTime: formatTime(yield* wallClock()),
   }
-  const body = { metadata: { uid }, status: { conditions: [condition] } }
+  const body = { metadata: { uid }, status: buildConditionPatch(status.conditions, condition) }
   const patched = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
   return patched.ok ? null : (patched.status.message ?? 'patch failed')
 }

@@ -6,6 +6,7 @@ import { formatTime } from '../../linux/encodings/time.ts'
 import type { CowMap } from '../../simulator/collections/cow-map.ts'
 import type { Context } from '../../simulator/process.ts'
 import type { Task } from '../../simulator/task.ts'
+import { buildConditionPatch } from '../api/conditions.ts'
 import type { Pod } from '../api/objects.ts'
 import { PODS } from '../api/resources.ts'
 import { api } from '../client/index.ts'
@@ -52,10 +53,11 @@ export function* evict(victims: readonly Pod[], lastTransitionTime: string): Tas
     message: 'default-scheduler: preempting to accommodate a higher priority pod',
     lastTransitionTime,
   }
-  for (const { metadata } of victims) {
+  for (const { metadata, status } of victims) {
     const { namespace, name, uid } = metadata
     if (metadata.deletionTimestamp !== undefined) continue
-    yield* api.patch(PODS, namespace, name, 'strategic', { status: { conditions: [condition] } }, 'status')
+    const body = { status: buildConditionPatch(status.conditions, condition) }
+    yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
     yield* api.delete(PODS, namespace, name, { preconditions: { uid } })
   }
 }
