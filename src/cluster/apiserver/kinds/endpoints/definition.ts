@@ -39,7 +39,8 @@ function formatEndpoints({ subsets = [] }: Endpoints): string {
       ? addresses.map(({ ip }) => ip)
       : ports.flatMap(({ port }) => addresses.map(({ ip }) => `${ip}:${port}`)),
   )
-  if (hostPorts.length === 0) return '<none>'
+  // If the selector matches only unready Pods, there is a subset, and the cell is empty.
+  if (subsets.length === 0) return '<none>'
   const rest =
     hostPorts.length > MAX_VISIBLE_ENDPOINTS ? ` + ${hostPorts.length - MAX_VISIBLE_ENDPOINTS} more...` : ''
   return `${hostPorts.slice(0, MAX_VISIBLE_ENDPOINTS).join(',')}${rest}`
