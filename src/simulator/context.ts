@@ -29,6 +29,7 @@ export interface ContextServices extends Supervision {
   send(from: Slot, to: ProcessId, message: Message, cause: number): number
   timer(from: Slot, after: Micros, message: Message, cause: number): number
   dial(from: Slot, address: Address): ProcessId
+  answersArp(from: Slot, process: ProcessId): boolean
   diskOnHost<Kind extends keyof Disks>(kind: Kind, host: HostName): Disks[Kind] | undefined
   diskOf<Kind extends keyof Disks>(kind: Kind, id: ProcessId): Disks[Kind] | undefined
   hasProcess(id: ProcessId): boolean
@@ -97,6 +98,10 @@ export class DeliveryContext implements Context {
 
   dial(address: Address): ProcessId {
     return this.services.dial(this.currentSlot(), address)
+  }
+
+  answersArp(process: ProcessId): boolean {
+    return this.services.answersArp(this.currentSlot(), process)
   }
 
   /**

@@ -3,6 +3,7 @@
 // because that would double the number of messages.
 import type { Address } from './address.ts'
 import type { ProcessId } from './delivery.ts'
+import { hostName } from './delivery.ts'
 import type { FaultContext } from './fault-primitives.ts'
 import { isHostReachable } from './machines.ts'
 import type { Slot } from './slot.ts'
@@ -18,6 +19,16 @@ export function dial(context: FaultContext, from: Slot, address: Address): Proce
   // The number at the end of the host name, as in `node-3`, takes the place of a hash of the source address.
   const hostNumber = Number(/[0-9]+$/.exec(from.host)?.[0] ?? 1)
   return healthyServers[(hostNumber - 1) % healthyServers.length] ?? (address.servers[0] as ProcessId)
+}
+
+/**
+ * True if the process's host answers ARP requests. It doesn't without power, or if it is cut off from all other
+ * hosts, as by a pulled cable. A partition between certain hosts is like a firewall, which lets ARP pass.
+ */
+export function answersArp(context: FaultContext, from: Slot, process: ProcessId): boolean {
+  const { host } = context.slotOf(process)
+  if (host === from.host) return true
+  return context.getHost(host).up && !context.network.isBlocked(context.networkState, host, hostName('*'))
 }
 
 /** Models the load balancer's health check, which detects failures immediately. */

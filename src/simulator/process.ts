@@ -42,6 +42,8 @@ export interface Context {
   send(to: ProcessId, message: Message): number
   /** Resolves an address to the process that a new connection would reach. */
   dial(address: Address): ProcessId
+  /** False if a new connection to the process would fail with `EHOSTUNREACH`, because its host is off the network. */
+  answersArp(process: ProcessId): boolean
   /**
    * Delivers `message` to this process after `after` microseconds, unless the process stops first. A timer
    * starts a new causal chain by default. Set `continues` if it models the duration of ongoing work, such as

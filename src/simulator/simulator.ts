@@ -13,7 +13,7 @@ import { Connections } from './connections.ts'
 import { DeliveryContext } from './context.ts'
 import type { SimulatorControlMessage } from './control-message.ts'
 import { isFromDeadConnection, isNotified, markNotified } from './dead-connections.ts'
-import { dial } from './dial.ts'
+import { answersArp, dial } from './dial.ts'
 import type { ActiveFault, FaultContext, FaultPrimitive, Host, Network } from './fault-primitives.ts'
 import { HostTable } from './host-table.ts'
 import { LazyCode } from './lazy-code.ts'
@@ -85,6 +85,7 @@ export class Simulator implements FaultContext {
       send: (from, to, message, cause) => this.transport.transmit(from, to, message, cause),
       timer: (from, after, message, cause) => this.transport.timer(from, after, message, cause),
       dial: (from, address) => dial(this, from, address),
+      answersArp: (from, process) => answersArp(this, from, process),
       diskOnHost: (kind, host) => this.slotTable.diskOnHost(kind, host),
       diskOf: (kind, id) => this.slotTable.diskOf(kind, id),
       hasProcess: (id) => this.slotTable.has(id),

@@ -8,13 +8,13 @@ import { all, perform } from '../../simulator/task.ts'
 import type { HttpRequest } from '../api/http.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { Status } from '../api/status.ts'
-import type { StreamEndpoint } from '../api/stream-relay.ts'
 import type { EtcdOp, KeyValue } from '../etcd/messages.ts'
 import type { Endpoint, WebhookResponse, WebhookTarget } from './admission-attributes.ts'
 import type { EtcdCallResult } from './etcd/etcd-client.ts'
 import { reject } from './http/rejection.ts'
 import type { Selection } from './http/selection.ts'
 import type { KubeletResult } from './kubelets/kubelet-client.ts'
+import type { KubeletStreamRequest } from './kubelets/kubelet-streams.ts'
 import type { ServerState } from './server-state.ts'
 import type { ObjectForm } from './watch-cache/watcher.ts'
 
@@ -62,12 +62,7 @@ export type ServerEffect =
       readonly client?: string | undefined
     }
   | { readonly effect: 'kubelet'; readonly node: string; readonly request: HttpRequest }
-  | {
-      readonly effect: 'kubelet-stream'
-      readonly node: string
-      readonly request: HttpRequest
-      readonly client: StreamEndpoint
-    }
+  | ({ readonly effect: 'kubelet-stream' } & KubeletStreamRequest)
   | { readonly effect: 'webhook'; readonly call: WebhookTarget; readonly body: string }
   | { readonly effect: 'request-endpoint'; readonly endpoint: Endpoint; readonly request: NetworkRequest }
   | { readonly effect: 'sleep'; readonly micros: Micros }
@@ -117,8 +112,8 @@ export const requestKubelet = (node: string, request: HttpRequest): Task<Kubelet
 export const requestKubelets = (nodes: readonly string[], request: HttpRequest): Task<KubeletResult[]> =>
   all(nodes.map((node): ServerEffect & Effect => ({ effect: 'kubelet', node, request })))
 /** Opens a stream to a kubelet and relays it to the client, so the request needs no separate response. */
-export const openKubeletStream = (node: string, request: HttpRequest, client: StreamEndpoint): Task<void> =>
-  performServerEffect({ effect: 'kubelet-stream', node, request, client })
+export const openKubeletStream = (stream: KubeletStreamRequest): Task<void> =>
+  performServerEffect({ effect: 'kubelet-stream', ...stream })
 /** Calls webhooks in parallel. */
 export const callWebhooks = (
   calls: readonly { readonly call: WebhookTarget; readonly body: string }[],

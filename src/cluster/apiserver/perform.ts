@@ -43,7 +43,7 @@ export function performEffect(
     case 'kubelet':
       return callKubelet(state.kubelets, effect.node, effect.request, token, context)
     case 'kubelet-stream':
-      openKubeletStream(state, effect.node, effect.request, effect.client, context)
+      openKubeletStream(state, effect, context)
       return DONE
     case 'webhook':
       return callWebhook(state, effect.call, effect.body, token, context)

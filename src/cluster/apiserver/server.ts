@@ -200,7 +200,7 @@ function handle(state: ServerState, delivery: Delivery<ServerMessage>, context: 
       relayStreamMessage(state, delivery as Delivery<StreamMessage>, context)
       return
     case 'kubelet-silence':
-      return onKubeletTimeout(state, message.id, context)
+      return onKubeletTimeout(state, message, context)
     case 'seat-timeout':
       return rejectExpiredRequests(state, context)
     case 'sweep':
@@ -257,9 +257,9 @@ function onNetworkResponse(state: ServerState, delivery: Delivery, context: Cont
   )
 }
 
-function onKubeletTimeout(state: ServerState, id: number, context: Context): void {
-  handleStreamTimeout(state, id, context)
-  handleKubeletTimeout(state.kubelets, id, (token, value) => runner.resolve(state, token, value, context))
+function onKubeletTimeout(state: ServerState, timer: KubeletTimeoutTimer, context: Context): void {
+  handleStreamTimeout(state, timer, context)
+  handleKubeletTimeout(state.kubelets, timer, (token, value) => runner.resolve(state, token, value, context))
 }
 
 const createDirectWatchCallbacks = (state: ServerState, context: Context): DirectWatchCallbacks => ({
@@ -556,8 +556,8 @@ function onConnectionReset(state: ServerState, reset: Reset, context: Context): 
     if (handleReset(connection, upTo, context)) onEtcdDisconnected(state, reset, context)
     return
   }
-  handleStreamDisconnect(state, peer, upTo, context)
-  handleKubeletDisconnect(state.kubelets, peer, upTo, (token, value) =>
+  handleStreamDisconnect(state, reset, context)
+  handleKubeletDisconnect(state.kubelets, reset, (token, value) =>
     runner.resolve(state, token, value, context),
   )
   removeClientWatches(state, peer, upTo, context)

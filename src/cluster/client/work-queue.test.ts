@@ -28,6 +28,7 @@ class FakeContext implements Context {
   pending: { at: number; message: Message; cause: number }[] = []
   send = () => 0
   dial = () => this.self
+  answersArp = () => true
   trace = () => 0
   isObserved = () => true
   skipTraceEvents = () => 0

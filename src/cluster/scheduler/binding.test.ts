@@ -66,6 +66,7 @@ function createHarness(plugin: Omit<Plugin, 'name'>) {
     host: hostName('control-plane-1'),
     send: () => 0,
     dial: () => processId('kube-apiserver-1'),
+    answersArp: () => true,
     timer: (_after, { type }) => actions.push(type),
     localDisk: () => undefined,
     remoteDisk: () => undefined,

@@ -19,6 +19,7 @@ export function createFakeContext(overrides: Partial<Context>): Context {
     lazyCode: new LazyCode(),
     send: failUnexpectedCall,
     dial: failUnexpectedCall,
+    answersArp: failUnexpectedCall,
     timer: failUnexpectedCall,
     localDisk: failUnexpectedCall,
     remoteDisk: failUnexpectedCall,

@@ -163,7 +163,8 @@ export function* followAll(
     const { stream, response, exitCode } = chunk
     // A response that isn't streamed has `error` set even if it succeeded.
     const isComplete = response?.status === 200
-    if (chunk.error !== undefined && !isComplete) throw streamFailure(chunk)
+    if (chunk.error !== undefined && !isComplete)
+      throw chunk.rejection ? apiFailure(chunk.rejection) : failure(chunk.error)
     const text = isComplete ? formatBody(response.body) : chunk.stdout
     if (text !== undefined) yield* print(addPrefix(prefixByStream.get(stream) ?? '', text))
     if (isComplete || exitCode !== undefined) prefixByStream.delete(stream)

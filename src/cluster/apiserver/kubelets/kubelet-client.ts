@@ -1,8 +1,9 @@
 // Calls the kubelets' HTTP API for data that only a node has, such as logs. Models pkg/kubelet/client and its
 // transport, without certificates or tunnels.
 
+import type { Micros } from '../../../simulator/micros.ts'
 import { seconds } from '../../../simulator/micros.ts'
-import type { Context, Message, ProcessId } from '../../../simulator/process.ts'
+import type { Context, Message, ProcessId, Reset } from '../../../simulator/process.ts'
 import { processId } from '../../../simulator/process.ts'
 import type { Outcome, Token } from '../../../simulator/task.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
@@ -10,8 +11,11 @@ import type { RequestMessage, ResponseMessage } from '../../api/messages.ts'
 
 export const KUBELET_PORT = 10_250
 /** How long the apiserver waits for a kubelet to respond. */
-export const KUBELET_TIMEOUT_MICROS = seconds(30)
-export const KUBELET_CLIENT_USER = 'kube-apiserver-kubelet-client'
+const KUBELET_TIMEOUT_MICROS = seconds(30)
+/** Linux gives up on a neighbor after three ARP requests, one second apart. */
+const ARP_TIMEOUT_MICROS = seconds(3)
+export const CONNECTION_REFUSED = 'connect: connection refused'
+const KUBELET_CLIENT_USER = 'kube-apiserver-kubelet-client'
 
 export type KubeletResult =
   | { readonly ok: true; readonly response: HttpResponse }
@@ -27,26 +31,57 @@ interface KubeletCall {
 
 export interface KubeletClientState {
   readonly calls: Record<number, KubeletCall>
+  /** The start of each new stream's error message, to which the reason is appended if it can't connect. */
+  readonly streamErrorPrefixes: Record<number, string>
   nextId: number
 }
 
-/** Fails the call with a timeout if it is still pending when this timer fires. */
+/** Fails the call or stream with `error` if it is still pending when this timer fires. */
 export interface KubeletTimeoutTimer extends Message {
   readonly type: 'kubelet-silence'
   readonly id: number
+  readonly error: string
 }
 
 type Resolve = (token: Token, result: KubeletResult) => void
 
-export const createKubeletClientState = (): KubeletClientState => ({ calls: {}, nextId: 1 })
+export const createKubeletClientState = (): KubeletClientState => ({
+  calls: {},
+  streamErrorPrefixes: {},
+  nextId: 1,
+})
 
 /**
  * Allocates a request ID. IDs are based on the current time, so that a response to a request from before a
  * restart cannot match a new request.
  */
-export function nextKubeletRequestId(client: KubeletClientState, context: Context): number {
+function nextKubeletRequestId(client: KubeletClientState, context: Context): number {
   if (client.nextId <= context.now) client.nextId = context.now + 1
   return client.nextId++
+}
+
+/** Sends a request and starts its timeout. Returns the request's ID, the kubelet, and the message's `seq`. */
+export function dialKubelet(
+  client: KubeletClientState,
+  node: string,
+  request: HttpRequest,
+  context: Context,
+) {
+  const id = nextKubeletRequestId(client, context)
+  const kubelet = processId(`${node}/kubelet`)
+  const failAfter = (delay: Micros, error: string): void => {
+    const timer: KubeletTimeoutTimer = { type: 'kubelet-silence', id, error }
+    context.timer(delay, timer, { continues: true })
+  }
+  if (!context.answersArp(kubelet)) {
+    failAfter(ARP_TIMEOUT_MICROS, 'connect: no route to host')
+    // No message is sent, so no connection reset covers the call.
+    return { id, kubelet, seq: Number.MAX_SAFE_INTEGER }
+  }
+  const message: RequestMessage = { type: 'request', id, user: KUBELET_CLIENT_USER, request }
+  const seq = context.send(kubelet, message)
+  failAfter(KUBELET_TIMEOUT_MICROS, 'i/o timeout')
+  return { id, kubelet, seq }
 }
 
 export function callKubelet(
@@ -56,12 +91,8 @@ export function callKubelet(
   token: Token,
   context: Context,
 ): Outcome {
-  const id = nextKubeletRequestId(client, context)
-  const kubelet = processId(`${node}/kubelet`)
-  const message: RequestMessage = { type: 'request', id, user: KUBELET_CLIENT_USER, request }
-  client.calls[id] = { token, kubelet, seq: context.send(kubelet, message) }
-  const timer: KubeletTimeoutTimer = { type: 'kubelet-silence', id }
-  context.timer(KUBELET_TIMEOUT_MICROS, timer, { continues: true })
+  const { id, kubelet, seq } = dialKubelet(client, node, request, context)
+  client.calls[id] = { token, kubelet, seq }
   return 'pending'
 }
 
@@ -76,23 +107,28 @@ export function handleKubeletResponse(
   resolve(call.token, { ok: true, response })
 }
 
-export function handleKubeletTimeout(client: KubeletClientState, id: number, resolve: Resolve): void {
+export function handleKubeletTimeout(
+  client: KubeletClientState,
+  { id, error }: KubeletTimeoutTimer,
+  resolve: Resolve,
+): void {
   const call = client.calls[id]
   if (call === undefined) return
   delete client.calls[id]
-  resolve(call.token, { ok: false, error: 'i/o timeout' })
+  resolve(call.token, { ok: false, error })
 }
 
 export function handleKubeletDisconnect(
   client: KubeletClientState,
-  peer: ProcessId,
-  upToSeq: number,
+  { peer, upTo, silent }: Reset,
   resolve: Resolve,
 ): void {
+  // Only a reachable host can refuse a connection. Other calls end with their timeout.
+  if (silent) return
   for (const id of Object.keys(client.calls)) {
     const call = client.calls[Number(id)]
-    if (call === undefined || call.kubelet !== peer || call.seq > upToSeq) continue
+    if (call === undefined || call.kubelet !== peer || call.seq > upTo) continue
     delete client.calls[Number(id)]
-    resolve(call.token, { ok: false, error: 'connect: connection refused' })
+    resolve(call.token, { ok: false, error: CONNECTION_REFUSED })
   }
 }

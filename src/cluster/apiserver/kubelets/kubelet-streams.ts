@@ -2,22 +2,16 @@
 // stream to the kubelet and reports failures to the client. Models the upgrade-aware proxy of
 // apimachinery/pkg/util/proxy.
 
-import type { Context, ProcessId } from '../../../simulator/process.ts'
-import { processId } from '../../../simulator/process.ts'
+import type { Context, ProcessId, Reset } from '../../../simulator/process.ts'
 import type { HttpRequest } from '../../api/http.ts'
-import type { RequestMessage, ResponseMessage } from '../../api/messages.ts'
+import type { ResponseMessage } from '../../api/messages.ts'
 import { badRequest, internalServerError } from '../../api/status.ts'
 import type { RelayedStream, StreamEndpoint } from '../../api/stream-relay.ts'
 import { closeStreamsOnReset, openRelay, removeStream } from '../../api/stream-relay.ts'
 import { plainFailure } from '../http/failures.ts'
 import { respondStatus, sendResponse } from '../http/responses.ts'
 import type { KubeletClientState, KubeletTimeoutTimer } from './kubelet-client.ts'
-import {
-  KUBELET_CLIENT_USER,
-  KUBELET_PORT,
-  KUBELET_TIMEOUT_MICROS,
-  nextKubeletRequestId,
-} from './kubelet-client.ts'
+import { CONNECTION_REFUSED, dialKubelet } from './kubelet-client.ts'
 
 /** The part of the apiserver's state that streams use. */
 interface StreamState {
@@ -25,19 +19,22 @@ interface StreamState {
   streams: readonly RelayedStream[]
 }
 
+export interface KubeletStreamRequest {
+  readonly node: string
+  readonly request: HttpRequest
+  readonly client: StreamEndpoint
+  /** The client's error message if the kubelet can't be reached, without the reason. */
+  readonly errorPrefix: string
+}
+
 export function openKubeletStream(
   state: StreamState,
-  node: string,
-  request: HttpRequest,
-  client: StreamEndpoint,
+  { node, request, client, errorPrefix }: KubeletStreamRequest,
   context: Context,
 ): void {
-  const id = nextKubeletRequestId(state.kubelets, context)
-  const peer = processId(`${node}/kubelet`)
-  const message: RequestMessage = { type: 'request', id, user: KUBELET_CLIENT_USER, request }
-  openRelay(state, { client, server: { peer, id }, seq: context.send(peer, message) })
-  const timer: KubeletTimeoutTimer = { type: 'kubelet-silence', id }
-  context.timer(KUBELET_TIMEOUT_MICROS, timer, { continues: true })
+  const { id, kubelet, seq } = dialKubelet(state.kubelets, node, request, context)
+  state.kubelets.streamErrorPrefixes[id] = errorPrefix
+  openRelay(state, { client, server: { peer: kubelet, id }, seq })
 }
 
 /**
@@ -68,29 +65,37 @@ function toRejectionStatus(code: number, text: string) {
   return internalServerError(text)
 }
 
-export function handleStreamTimeout(state: StreamState, id: number, context: Context): void {
+export function handleStreamTimeout(
+  state: StreamState,
+  { id, error }: KubeletTimeoutTimer,
+  context: Context,
+): void {
   const stream = state.streams.find(({ server, isOpen }) => server.id === id && !isOpen)
-  if (stream === undefined) return
-  removeStream(state, stream.server)
-  sendDialError(stream, 'i/o timeout', context)
+  if (stream !== undefined) {
+    removeStream(state, stream.server)
+    sendDialError(state, stream, error, context)
+  }
+  delete state.kubelets.streamErrorPrefixes[id]
 }
 
 export function handleStreamDisconnect(
   state: StreamState,
-  peer: ProcessId,
-  upToSeq: number,
+  { peer, upTo, silent }: Reset,
   context: Context,
 ): void {
-  for (const stream of closeStreamsOnReset(state, peer, upToSeq, context))
-    sendDialError(stream, 'connect: connection refused', context)
+  for (const stream of closeStreamsOnReset(state, peer, upTo, context)) {
+    // Only a reachable host can refuse a connection. Otherwise the stream keeps waiting for its timeout.
+    if (silent) openRelay(state, stream)
+    else sendDialError(state, stream, CONNECTION_REFUSED, context)
+  }
 }
 
 function sendDialError(
-  { client, server }: { readonly client: StreamEndpoint; readonly server: StreamEndpoint },
+  { kubelets }: StreamState,
+  { client, server }: RelayedStream,
   reason: string,
   context: Context,
 ): void {
-  const node = server.peer.slice(0, server.peer.indexOf('/'))
-  const text = `error dialing backend: dial tcp ${node}:${KUBELET_PORT}: ${reason}`
+  const text = `${kubelets.streamErrorPrefixes[server.id]}${reason}`
   sendResponse(client.peer, client.id, respondStatus(plainFailure(text)), context)
 }

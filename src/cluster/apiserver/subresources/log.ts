@@ -2,6 +2,7 @@
 // the container and its node, and proxies the kubelet's response. Models LogLocation, ExecLocation and
 // AttachLocation of registry/core/pod/strategy.go and the handlers that proxy them.
 
+import { isJsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
 import type { Node, Pod } from '../../api/objects.ts'
@@ -62,14 +63,10 @@ export function* readLog(call: ResourceCall): Task<HttpResponse | null> {
   // An unscheduled Pod has no logs yet.
   if (location.node === '') return respond('', 200, TEXT_HEADERS)
   const { request, address } = yield* buildKubeletRequest(call, location, 'containerLogs')
-  if (request.query.follow === 'true') return yield* relayStream(call, location, request)
+  const errorPrefix = `Get ${describeDial(address, request.path, Object.entries(request.query))}`
+  if (request.query.follow === 'true') return yield* relayStream(call, location, request, errorPrefix)
   const result = yield* requestKubelet(location.node, request)
-  if (!result.ok) {
-    const hostPort = `${address}:${KUBELET_PORT}`
-    const parameters = Object.keys(request.query).map((key) => `${key}=${request.query[key] ?? ''}`)
-    const url = `https://${hostPort}${request.path}${parameters.length === 0 ? '' : `?${parameters.join('&')}`}`
-    return reject(plainFailure(`Get "${url}": dial tcp ${hostPort}: ${result.error}`))
-  }
+  if (!result.ok) return reject(plainFailure(errorPrefix + result.error))
   const { status, body } = result.response
   const text = typeof body === 'string' ? body : ''
   return status === 200 ? respond(text, 200, TEXT_HEADERS) : reject(toKubeletErrorStatus(call, status, text))
@@ -85,8 +82,41 @@ export function* openStream(call: ResourceCall): Task<null> {
   const location = yield* locateContainer(call)
   if (location.node === '')
     return reject(badRequest(`pod ${location.pod.metadata.name} does not have a host assigned`))
-  const { request } = yield* buildKubeletRequest(call, location, call.route.subresource)
-  return yield* relayStream(call, location, request)
+  const { request, address } = yield* buildKubeletRequest(call, location, call.route.subresource)
+  const dial = describeDial(address, request.path, listStreamParameters(call.request))
+  return yield* relayStream(
+    call,
+    location,
+    request,
+    `Internal error occurred: error sending request: Post ${dial}`,
+  )
+}
+
+type QueryParameter = readonly [string, string]
+
+/** Lists the query parameters that a real apiserver sends to the kubelet for `exec` or `attach`. */
+function listStreamParameters({ query, body }: HttpRequest): readonly QueryParameter[] {
+  const command = isJsonObject(body) && Array.isArray(body.command) ? body.command : []
+  const streams = { error: query.stderr, input: query.stdin, output: query.stdout, tty: query.tty }
+  return [
+    ...command.map((word): QueryParameter => ['command', String(word)]),
+    ...Object.entries(streams).flatMap(([name, value]): QueryParameter[] =>
+      value === 'true' ? [[name, '1']] : [],
+    ),
+  ]
+}
+
+/** Go's `url.QueryEscape`, except that it leaves characters beyond ASCII as they are. */
+const escapeQueryValue = (value: string): string =>
+  value.replace(/[^\w.~\u0080-\uffff-]/g, (character) =>
+    character === ' ' ? '+' : `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+  )
+
+/** Formats the part of a Go HTTP client's error between the method and the reason. */
+function describeDial(address: string, path: string, parameters: readonly QueryParameter[]): string {
+  const hostPort = `${address}:${KUBELET_PORT}`
+  const query = parameters.map(([name, value]) => `${name}=${escapeQueryValue(value)}`).join('&')
+  return `"https://${hostPort}${path}${query === '' ? '' : `?${query}`}": dial tcp ${hostPort}: `
 }
 
 /**
@@ -106,8 +136,9 @@ function* relayStream(
   { client, id }: ResourceCall,
   { node }: ContainerLocation,
   request: HttpRequest,
+  errorPrefix: string,
 ): Task<null> {
-  yield* openKubeletStream(node, request, { peer: client, id })
+  yield* openKubeletStream({ node, request, client: { peer: client, id }, errorPrefix })
   return null
 }
 

@@ -349,6 +349,7 @@
   patterns:
     - error dialing backend
     - '10250/containerLogs'
+    - '10250/exec'
     - 'unable to upgrade connection: pod does not exist'
   cause:
     en: For logs and exec, kube-apiserver connects to the node’s kubelet, and that connection failed.
