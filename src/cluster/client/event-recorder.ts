@@ -99,7 +99,8 @@ export class EventRecorder<S> {
   record(state: S, draft: EventDraft, context: Context): void {
     const recorder = this.delegate.state(state)
     const queue = getOrCreateQueue(recorder, draft.component ?? recorder.component)
-    const event = makeEvent(draft, queue.source, recorder, context.clock)
+    recorder.sequence = (recorder.sequence + 1) % NANOS_PER_MICRO
+    const event = buildEvent(draft, queue.source, recorder.sequence, context.clock)
     const correlation = correlate(queue.correlator, event, context.now)
     if (correlation.action === 'drop') return
     const { action, event: correlatedEvent } = correlation
@@ -195,20 +196,20 @@ function getOrCreateQueue(recorder: EventRecorderState, component: string): Even
   return queue
 }
 
-function makeEvent(
+/** @param sequence distinguishes the names of Events that are recorded in the same microsecond */
+export function buildEvent(
   draft: EventDraft,
   source: EventSource,
-  recorder: EventRecorderState,
+  sequence: number,
   now: number,
 ): EventObject {
   const involvedObject = toObjectReference(draft.object)
-  recorder.sequence = (recorder.sequence + 1) % NANOS_PER_MICRO
   const time = formatTime(now)
   return {
     apiVersion: 'v1',
     kind: 'Event',
     metadata: {
-      name: generateEventName(involvedObject.name ?? '', now, recorder.sequence),
+      name: generateEventName(involvedObject.name ?? '', now, sequence),
       namespace: involvedObject.namespace ?? 'default',
     },
     involvedObject,
@@ -220,7 +221,7 @@ function makeEvent(
     count: 1,
     type: draft.type,
     reportingComponent: source.component,
-    reportingInstance: recorder.host,
+    reportingInstance: source.host ?? '',
   }
 }
 

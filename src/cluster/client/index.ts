@@ -1,6 +1,7 @@
 // The client library, used by every component that calls the apiserver.
 export { Client, type ClientState } from './client.ts'
 export {
+  buildEvent,
   createEventRecorderState,
   type EventDraft,
   EventRecorder,

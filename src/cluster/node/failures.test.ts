@@ -233,7 +233,7 @@ test('after a power outage, Pods keep their UID and restart according to their r
   world.runFor(30)
   expect(world.pod('web')?.status.phase).toBe('Running')
   world.simulator.heal(fault)
-  world.runFor(10)
+  world.runFor(15)
   const after = world.pod('web')
   expect(after?.metadata.uid).toBe(before?.metadata.uid)
   expect(after?.status.containerStatuses?.[0]).toMatchObject({

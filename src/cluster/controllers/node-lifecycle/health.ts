@@ -56,9 +56,13 @@ export function updateHealth(
   return { heartbeat, renewTime: hasRenewed ? renewTime : previous.renewTime, probedAt: now }
 }
 
+/**
+ * Upstream's comparison is strict, but each real scan starts slightly more than a period after the previous one,
+ * so its tenth scan is already past the grace period. Ours falls exactly on its end.
+ */
 export function isGracePeriodOver(health: Health, node: Node, now: number): boolean {
-  if (now <= health.probedAt + MONITOR_GRACE_MICROS) return false
-  return hasReadyCondition(node) || now > health.probedAt + STARTUP_GRACE_MICROS
+  if (now < health.probedAt + MONITOR_GRACE_MICROS) return false
+  return hasReadyCondition(node) || now >= health.probedAt + STARTUP_GRACE_MICROS
 }
 
 /** Sets the kubelet-reported conditions to Unknown. Returns the same object if they already are. */

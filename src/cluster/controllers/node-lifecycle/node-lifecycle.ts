@@ -5,6 +5,7 @@
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { CowMap } from '../../../simulator/collections/cow-map.ts'
 import type { Task } from '../../../simulator/task.ts'
+import { setCondition } from '../../api/conditions.ts'
 import type { Node, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { LEASES, NODES, PODS } from '../../api/resources.ts'
@@ -13,7 +14,6 @@ import type { ChangeTools, Controller, SyncResult } from '../shared/controller.t
 import { cache, currentTime, enqueue, explain, memory, wallClock } from '../shared/effects.ts'
 import { BY_NODE, leaseInformer, nodeInformer, podInformer } from '../shared/informers.ts'
 import { readyCondition } from '../shared/pod-state.ts'
-import type { ReadyStatus } from './health.ts'
 import { getReadyStatus, isGracePeriodOver, withUnknownConditions } from './health.ts'
 import type { HealthScanResult, NodeHealth } from './health-scan.ts'
 import { findNodeHealth, LEASE_NAMESPACE, scanAllNodes, scanChangedNodes } from './health-scan.ts'
@@ -38,11 +38,14 @@ import {
 
 /** `--node-monitor-period`. */
 export const MONITOR_PERIOD_MICROS = 5_000_000
+/** `NodeEvictionPeriod`, at which upstream's separate loop taints the nodes that a scan has queued. */
+const EVICTION_PERIOD_MICROS = 100_000
 const STATUS_ATTEMPTS = 5
 const STATUS_RETRY_MICROS = 20_000
 
-/** The queue key prefixes for `syncHealth` and `syncNoScheduleTaints`. */
+/** The queue key prefixes for `syncHealth`, `syncNoExecuteTaints` and `syncNoScheduleTaints`. */
 const HEALTH_PREFIX = 'health/'
+const EVICTION_PREFIX = 'eviction/'
 const CONDITIONS_PREFIX = 'conditions/'
 
 /** The memory key for the `NodeHealth` list of the last scan. */
@@ -69,13 +72,14 @@ export const nodeLifecycleController: Controller = {
     if (add.length + remove.length > 0) tools.enqueue(CONDITIONS_PREFIX + objectKey(object))
   },
   tick: { everyMicros: MONITOR_PERIOD_MICROS, scan },
-  sync: (key) =>
-    key.startsWith(HEALTH_PREFIX)
-      ? syncHealth(key.slice(HEALTH_PREFIX.length))
-      : syncNoScheduleTaints(key.slice(CONDITIONS_PREFIX.length)),
+  sync(key) {
+    const name = key.slice(key.indexOf('/') + 1)
+    if (key.startsWith(HEALTH_PREFIX)) return syncHealth(name)
+    return key.startsWith(EVICTION_PREFIX) ? syncNoExecuteTaints(name) : syncNoScheduleTaints(name)
+  },
 }
 
-/** Models `monitorNodeHealth`, but leaves the writes to `syncHealth`, so that healthy nodes need no sync. */
+/** Models `monitorNodeHealth`, but leaves the writes to the workers, so that healthy nodes need no sync. */
 function scan(tools: ChangeTools): void {
   const { memory: entries, now } = tools
   const nodeHealths = refreshNodeHealth(tools)
@@ -86,7 +90,8 @@ function scan(tools: ChangeTools): void {
     const isUnresponsive = isGracePeriodOver(health, node, now)
     const needsUnknownStatus = isUnresponsive && withUnknownConditions(node, now) !== node
     const needsRetry = nodesToRetry.has(name)
-    if (needsUnknownStatus || needsRetry || health.needsTaintUpdate) tools.enqueue(HEALTH_PREFIX + name)
+    if (needsUnknownStatus || needsRetry) tools.enqueue(HEALTH_PREFIX + name)
+    if (health.needsTaintUpdate && !needsUnknownStatus) tools.enqueue(EVICTION_PREFIX + name)
     countNode(counts, zone, isUnresponsive ? 'Unknown' : ready)
   }
   // Freeze only after the loop, because V8 iterates frozen arrays slowly.
@@ -96,7 +101,7 @@ function scan(tools: ChangeTools): void {
   // If no node is ready, the controller itself is probably partitioned, so it stops all evictions.
   if (disruption === 'entered') {
     for (const { name, node } of nodeHealths) {
-      if (hasEvictionTaint(node)) tools.enqueue(HEALTH_PREFIX + name)
+      if (hasEvictionTaint(node)) tools.enqueue(EVICTION_PREFIX + name)
     }
   }
 }
@@ -162,8 +167,8 @@ function* syncHealth(name: string): Task<SyncResult> {
     const updated = yield* markUnknown(node)
     if (!updated) return undefined
     currentReady = 'Unknown'
+    yield* enqueue(EVICTION_PREFIX + name, EVICTION_PERIOD_MICROS)
   }
-  yield* syncNoExecuteTaints(node, observedReady)
   const needsRetry = (yield* memory.get<boolean>(RETRY_PREFIX + name)) === true
   // As upstream, this excludes a kubelet that reports NotReady itself, which can still update its Pods.
   const becameNotReady = currentReady !== 'True' && observedReady === 'True'
@@ -201,12 +206,13 @@ function* markUnknown(initialNode: Node): Task<boolean> {
 }
 
 /**
- * Adds or removes the NoExecute taints. `observedReady` is the status from before this sync updated it, so a
- * node is tainted at the earliest one scan after it is marked Unknown. Upstream's `processTaintBaseEviction`
- * dropped that delay in 1.34: https://github.com/kubernetes/kubernetes/pull/120816.
+ * Adds or removes the NoExecute taints. Since 1.34, a node is tainted right after the scan that marks it Unknown:
+ * https://github.com/kubernetes/kubernetes/pull/120816.
  */
-function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void> {
-  const { name } = node.metadata
+function* syncNoExecuteTaints(name: string): Task<SyncResult> {
+  const node = yield* cache.get(NODES, name)
+  if (node === undefined) return
+  const observedReady = getReadyStatus(node)
   if (observedReady === 'True' || isClusterFullyDisrupted(yield* memory.get<Zone>(zoneKey(node)))) {
     if (!hasEvictionTaint(node)) return
     // `allDark` means that the taints are removed because no node in the cluster is ready.
@@ -222,6 +228,7 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
   if (!mayTaint) return
   yield* explain({ action: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
   yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
+  return undefined
 }
 
 /**
@@ -234,7 +241,7 @@ function* takeEvictionToken(node: Node): Task<boolean> {
   const zone = (yield* memory.get<Zone>(zoneKey(node))) ?? INITIAL_ZONE
   if (zone.intervalMicros === EVICTIONS_DISABLED) return false
   if (now < zone.nextAt) {
-    yield* enqueue(HEALTH_PREFIX + node.metadata.name, zone.nextAt - now)
+    yield* enqueue(EVICTION_PREFIX + node.metadata.name, zone.nextAt - now)
     return false
   }
   yield* memory.set(zoneKey(node), { ...zone, nextAt: now + zone.intervalMicros })
@@ -250,15 +257,12 @@ function* markPodsNotReady(nodeName: string): Task<boolean> {
 }
 
 function* markNotReady(pod: Pod): Task<boolean> {
-  if (readyCondition(pod)?.status !== 'True') return true
-  const { namespace, name, uid } = pod.metadata
+  const ready = readyCondition(pod)
+  if (ready?.status !== 'True') return true
   const lastTransitionTime = formatTime(yield* wallClock())
-  const body = {
-    metadata: { uid },
-    status: { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime }] },
-  }
-  const patched = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
-  if (!patched.ok) return failedWith(patched, 'NotFound')
+  const conditions = setCondition(pod.status.conditions, { ...ready, status: 'False', lastTransitionTime })
+  const updated = yield* api.updateStatus(PODS, { ...pod, status: { ...pod.status, conditions } })
+  if (!updated.ok) return failedWith(updated, 'NotFound')
   yield* recordEvent({ object: pod, type: 'Warning', reason: 'NodeNotReady', message: 'Node is not ready' })
   return true
 }

@@ -262,7 +262,7 @@ export interface KubeletState {
   comparedPressure: Pressure
   /** The time at which the Node's status was last written. */
   nodeReportedAt: number
-  wasReady: boolean | null
+  wasUnschedulable: boolean
   readonly isBoot: boolean
   readonly disk: {
     bootID: string

@@ -26,6 +26,7 @@ import {
   getReplacedObject,
 } from '../../client/index.ts'
 import type { ProbeResponse } from '../../images/index.ts'
+import { KUBELET_START_MICROS, RUNTIME_CHECK_MICROS } from '../boot.ts'
 import { getNodeModule } from '../lazy.ts'
 import type { CriEventMessage, CriResultMessage, RuntimeImage, RuntimeStatus } from '../runtime/cri.ts'
 import { handleStreamError, handleStreamsReset, serveContainer } from './containers/container-logs.ts'
@@ -49,10 +50,12 @@ import {
   handleRenewalResponse,
   leasePathOf,
   renewLease,
+  startLeaseLoop,
 } from './node/node-lease.ts'
 import { NO_PRESSURE } from './node/node-pressure.ts'
 import {
   deriveMachineID,
+  generateBootID,
   handleStatusTick,
   recordRebootEvent,
   recordStartupEvents,
@@ -103,7 +106,17 @@ import {
 import { refreshVolumes, scheduleVolumeRefresh } from './volumes/refresh.ts'
 
 type IncomingMessage =
-  | { readonly type: 'start' | 'register' | 'node-status' | 'node-lease' | 'manifests' | 'network' }
+  | {
+      readonly type:
+        | 'start'
+        | 'booted'
+        | 'connect-runtime'
+        | 'register'
+        | 'node-status'
+        | 'node-lease'
+        | 'manifests'
+        | 'network'
+    }
   /** The connection to `peer` closed. Messages with a sequence number up to `upTo` get no response. */
   | { readonly type: 'reset'; readonly peer: ProcessId; readonly upTo: number }
   | RequestMessage
@@ -223,7 +236,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
       runtimeLostAt: null,
       runtimeListed: false,
       networkReady: false,
-      wasReady: null,
+      wasUnschedulable: false,
       isReportingNodeStatus: false,
       nodeReportedAt: 0,
       images: NO_IMAGES,
@@ -281,7 +294,12 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
         handleStreamsReset(state, message.peer, message.upTo, context)
         return handleRuntimeDisconnect(state, message.peer, message.upTo, context, deps)
       case 'start':
+        if (!hasRebooted(state)) return startKubelet(state, context)
+        return void context.timer(KUBELET_START_MICROS, { type: 'booted' }, { continues: true })
+      case 'booted':
         return startKubelet(state, context)
+      case 'connect-runtime':
+        return void runner.start(state, 'connectRuntime', [], context)
       case 'manifests':
         return syncManifests(state, client.list(state, PODS), context, runner)
       case 'network':
@@ -338,16 +356,20 @@ function serveRequest(state: KubeletState, message: RequestMessage, from: Proces
   else context.send(from, { type: 'response', id: message.id, response: deepFreeze(response) } as Message)
 }
 
+/** Valid until `startKubelet` has replaced the boot ID. */
+const hasRebooted = ({ disk, isBoot }: KubeletState): boolean => isBoot && disk.bootID !== ''
+
 function startKubelet(state: KubeletState, context: Context): void {
-  const hasRebooted = state.disk.bootID !== '' && state.isBoot
-  if (state.disk.bootID === '' || state.isBoot) state.disk.bootID = randomUuid(context)
+  const isReboot = hasRebooted(state)
+  if (state.disk.bootID === '' || state.isBoot) state.disk.bootID = generateBootID(context)
   if ((state.config.profile ?? DEFAULT_PROFILE).hasKubeconfigsOnDisk)
     state.client.address = getNodeModule(context).readApiserverAddress(state, context)
   state.release = getInstalledRelease(state, context)
   client.start(state, context)
-  runner.start(state, 'connectRuntime', [], context)
+  if (isReboot) context.timer(RUNTIME_CHECK_MICROS, { type: 'connect-runtime' }, { continues: true })
+  else runner.start(state, 'connectRuntime', [], context)
   recordStartupEvents(state, context, runner)
-  if (hasRebooted) recordRebootEvent(state, context, runner)
+  if (isReboot) recordRebootEvent(state, context, runner)
   context.timer(REGISTRATION_DELAY, { type: 'register' }, { continues: true })
 }
 
@@ -356,16 +378,6 @@ const buildRegistrationLogLine = (node: string): Omit<JournalLine, 'at'> => ({
   sourceLocation: 'kubelet_node_status.go:78',
   text: `"Successfully registered node" node="${node}"`,
 })
-
-function randomUuid(context: Context): string {
-  let digits = ''
-  while (digits.length < 32)
-    digits += Math.floor(context.random() * 65_536)
-      .toString(16)
-      .padStart(4, '0')
-  const hex = (from: number, to: number): string => digits.slice(from, to)
-  return `${hex(0, 8)}-${hex(8, 12)}-4${hex(13, 16)}-a${hex(17, 20)}-${hex(20, 32)}`
-}
 
 function handleInformerChange(state: KubeletState, change: InformerChange, context: Context): void {
   if (change.ref.resource === NODES.resource)
@@ -436,7 +448,7 @@ function handleNodeTaskFinished(state: KubeletState, name: string, result: unkno
       syncManifests(state, client.list(state, PODS), context, runner)
       state.nodeReportedAt = context.now
       updatePodCIDR(state, context, deps)
-      handleLeaseTick(state, context, runner)
+      startLeaseLoop(state, context, runner)
       return handleStatusTick(state, context, runner)
     case 'reportNodeStatus':
       state.isReportingNodeStatus = false

@@ -7,17 +7,17 @@ import type { CowMap } from '../../../simulator/collections/cow-map.ts'
 import { cowMap } from '../../../simulator/collections/cow-map.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Micros } from '../../../simulator/micros.ts'
-import { micros, seconds } from '../../../simulator/micros.ts'
+import { micros, milliseconds, seconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context, Delivery, Message, ProcessDefinition } from '../../../simulator/process.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { EndpointSlice, KubeObject, Node, Service } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { RELEASE } from '../../api/release.ts'
-import { ENDPOINT_SLICES, NODES, SERVICES } from '../../api/resources.ts'
+import { ENDPOINT_SLICES, EVENTS, NODES, SERVICES } from '../../api/resources.ts'
 import { ZONE_LABEL } from '../../api/zones.ts'
 import type { ClientState, InformerChange, InformerSpec, TransportOptions } from '../../client/index.ts'
-import { Client } from '../../client/index.ts'
+import { buildEvent, Client, requests } from '../../client/index.ts'
 import type { HealthCheck, HealthCheckResponse } from '../../network/balancer.ts'
 import type { ProxyMode, RuleSet, VirtualServer } from '../../network/datapath/virtual-servers.ts'
 import type { ProxyNode } from './rules.ts'
@@ -39,7 +39,7 @@ export interface KubeProxyState {
   /** Services whose rules may be out of date, each with the trace sequence number of the change. */
   pending: Record<string, number>
   lastSyncAt: Micros | null
-  /** The time of the next sync, or null if none is scheduled. */
+  /** The start of the next or the running sync, or null if there is none. */
   syncAt: Micros | null
   readonly disk: {
     mode: ProxyMode
@@ -62,6 +62,12 @@ export interface SetProxyModeMessage extends Message {
   readonly mode: ProxyMode
 }
 
+/** A timer message that fires when a sync's rules take effect. */
+interface RulesWrittenMessage extends Message {
+  readonly type: 'rules-written'
+  readonly changes: readonly { readonly service: string; readonly rules: readonly VirtualServer[] }[]
+}
+
 const USER = 'system:serviceaccount:kube-system:kube-proxy'
 const CLIENT_OPTIONS: TransportOptions = Object.freeze({
   userAgent: `kube-proxy/${RELEASE} (linux/amd64)`,
@@ -69,6 +75,11 @@ const CLIENT_OPTIONS: TransportOptions = Object.freeze({
   burst: 10,
 })
 const MIN_SYNC_PERIOD = seconds(1)
+/**
+ * The time that a sync takes to put its rules in force. It is chosen so that they follow a deleted Pod's stop signal
+ * as on three idle real nodes (1.34, iptables): by 10 to 83 ms, with a median of 43 ms.
+ */
+const RULE_UPDATE_MICROS = milliseconds(40)
 const MAX_RULES_IN_SUMMARY = 3
 const NO_SERVICES: readonly Service[] = Object.freeze([])
 const BY_SERVICE = 'service'
@@ -94,6 +105,7 @@ const client = new Client<KubeProxyState>({
   extraInformers: (state) => state.informers,
   onChange: handleChange,
   onSynced(state, context) {
+    recordStart(state, context)
     shareServices(state)
     // Recheck all existing rules, because Services may have been deleted while kube-proxy wasn't watching.
     for (const key of state.disk.rules.keysArray()) state.pending[key] ??= context.cause
@@ -131,6 +143,8 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
     if (client.handle(state, delivery, context)) return
     if (delivery.type === 'start') client.start(state, context)
     else if (delivery.type === 'sync-rules') syncRules(state, context)
+    else if (delivery.type === 'rules-written')
+      applyRules(state, delivery.message as RulesWrittenMessage, context)
     else if (delivery.type === 'health-check') handleHealthCheck(state, delivery, context)
     else if (delivery.type === 'set-proxy-mode')
       setMode(state, delivery.message as SetProxyModeMessage, context)
@@ -210,38 +224,55 @@ function scheduleSync(state: KubeProxyState, context: Context): void {
   context.timer(micros(syncAt - context.now), { type: 'sync-rules' })
 }
 
+/** Computes the rules of the pending Services. Changes that arrive while they are written wait for the next sync. */
 function syncRules(state: KubeProxyState, context: Context): void {
-  state.syncAt = null
-  state.lastSyncAt = context.now
   const { pending } = state
   state.pending = {}
-  const changedRules: VirtualServer[] = []
+  const changes = Object.keys(pending)
+    .map((service) => ({ service, rules: computeRules(state, service) }))
+    .filter(({ service, rules }) => !deepEqual(state.disk.rules.get(service)?.servers ?? [], rules))
+  if (changes.length === 0) return finishSync(state, context)
+  context.cause = changes.reduce((latest, { service }) => Math.max(latest, pending[service] ?? 0), 0)
+  const message: RulesWrittenMessage = { type: 'rules-written', changes }
+  context.timer(RULE_UPDATE_MICROS, message, { continues: true })
+}
+
+function applyRules(state: KubeProxyState, { changes }: RulesWrittenMessage, context: Context): void {
   const descriptions: string[] = []
-  let latestCause = 0
-  for (const key of Object.keys(pending)) {
-    const rules = computeRules(state, key)
-    const previousRules = state.disk.rules.get(key)?.servers ?? []
-    if (deepEqual(previousRules, rules)) continue
-    if (rules.length === 0) state.disk.rules.delete(key)
-    else
-      state.disk.rules.set(
-        key,
-        Object.freeze({ writer: 'kube-proxy', writtenAt: context.now, servers: rules }),
-      )
-    changedRules.push(...rules)
-    descriptions.push(
-      ...(rules.length === 0 ? [`${key} removed`] : rules.map((rule) => `${rule.name} ${formatRule(rule)}`)),
+  for (const { service, rules } of changes) {
+    if (rules.length === 0) {
+      state.disk.rules.delete(service)
+      descriptions.push(`${service} removed`)
+      continue
+    }
+    state.disk.rules.set(
+      service,
+      Object.freeze({ writer: 'kube-proxy', writtenAt: context.now, servers: rules }),
     )
-    latestCause = Math.max(latestCause, pending[key] ?? 0)
+    descriptions.push(...rules.map((rule) => `${rule.name} ${formatRule(rule)}`))
   }
-  if (descriptions.length === 0) return
-  context.cause = latestCause
   context.trace({
     type: 'network',
     step: 'rules-synced',
     summary: formatSummary(descriptions),
-    rules: deepFreeze(changedRules),
+    rules: deepFreeze(changes.flatMap(({ rules }) => rules)),
   })
+  finishSync(state, context)
+}
+
+function finishSync(state: KubeProxyState, context: Context): void {
+  state.syncAt = null
+  state.lastSyncAt = context.now
+  scheduleSync(state, context)
+}
+
+/** Unlike upstream, it doesn't retry if the Event is lost. */
+function recordStart(state: KubeProxyState, context: Context): void {
+  const { node } = state
+  const object = { apiVersion: 'v1', kind: 'Node', name: node, uid: node }
+  const draft = { object, type: 'Normal', reason: 'Starting', message: '' } as const
+  const event = buildEvent(draft, { component: 'kube-proxy', host: node }, 0, context.clock)
+  client.perform(state, requests.create(EVENTS, event), { task: 0, part: 0 }, context)
 }
 
 function computeRules(state: KubeProxyState, key: string): readonly VirtualServer[] {

@@ -13,6 +13,7 @@ import type { ComponentOutputMessage } from '../../api/component-container.ts'
 import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
+import { POD_NETWORK_START_MICROS } from '../boot.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
 import { getNodeModule } from '../lazy.ts'
 import type { MachineResultMessage } from '../machine/machine-calls.ts'
@@ -170,6 +171,7 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
       apiserver: config.apiserver,
       imageOverrides: config.imageOverrides,
       isBoot: start.boot,
+      podNetworkReadyAt: start.boot && start.isRestart ? start.now + POD_NETWORK_START_MICROS : 0,
       tasks: createTaskTable(),
       callers: new IdMap(),
       disconnectCount: 0,

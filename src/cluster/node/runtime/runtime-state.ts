@@ -55,6 +55,8 @@ export interface ContainerdState {
   readonly imageOverrides: ImageOverrides | undefined
   /** True after a power cycle, which no container survives. */
   readonly isBoot: boolean
+  /** The time before which no sandbox can join the Pod network, because the node is still booting. */
+  readonly podNetworkReadyAt: number
   readonly tasks: TaskTable
   /** The callers that are waiting for task results, keyed by task ID. */
   readonly callers: IdMap<Caller>

@@ -89,7 +89,10 @@ export function runPodSandbox(
   reserveSandboxName(state, config.metadata, id)
   const createdMessage: SandboxCreatedMessage = { type: 'sandbox-create-finished', caller, id, config }
   const deferredMicros = getPauseOrder(config, caller) === 'after-network' ? START_PAUSE_LATENCY : 0
-  context.timer(micros(sampleLatency(SANDBOX_LATENCY, context) - deferredMicros), createdMessage, CONTINUES)
+  const joinsPodNetwork = !config.hostNetwork && config.isBare !== true
+  const bootMicros = joinsPodNetwork ? Math.max(0, state.podNetworkReadyAt - context.now) : 0
+  const latencyMicros = bootMicros + sampleLatency(SANDBOX_LATENCY, context) - deferredMicros
+  context.timer(micros(latencyMicros), createdMessage, CONTINUES)
 }
 
 export function handleSandboxCreated(

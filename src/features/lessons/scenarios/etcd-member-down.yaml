@@ -607,7 +607,7 @@ tests:
       set: { etcd: 5, second: follower }
       goal: true
   # Timers drive these steps: an election timeout detects the failed leader, and a heartbeat reaches the restarted member.
-  withoutCause: [elected, pre-vote, vote, new-leader, old-caught-up]
+  withoutCause: [elected, pre-vote, vote, new-leader]
   solutions:
     make-one-lead:
       - fault: { fault: process-down, target: etcd-3 }

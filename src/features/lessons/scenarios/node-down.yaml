@@ -186,7 +186,6 @@ chapters:
           zh-CN: kube-proxy 得知没有就绪的端点。
         hops:
           - { type: watch, resource: endpointslices, toKind: kube-proxy }
-          - { type: traffic-answer, to: kubectl, answer: refused }
         on: { type: watch, resource: endpointslices, toKind: kube-proxy, event: MODIFIED }
         from: not-ready
       - id: none-ready
@@ -204,37 +203,8 @@ chapters:
             这个 Pod 的端点还在 EndpointSlice 里，只是标着 `ready: false`。各节点的 kube-proxy 根据 EndpointSlice 生成规则，由内核执行。
         look: [walkthrough, nodes]
         subject: [service]
-        on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '0' }
+        on: { type: network, step: rules-synced }
         from: not-ready
-  - id: doubt
-    title: { en: A minute later, zh-CN: 1 分钟后 }
-    intro:
-      en: List the Pods again.
-      zh-CN: 再次列出 Pod。
-    do:
-      - kubectl: get pods
-      - until:
-          - event: { type: storage, resource: nodes, taints: '/unreachable:NoExecute/' }
-      # Ends the chapter with the toleration's countdown running.
-      - wait: 1s
-    milestones:
-      - id: still-one
-        short: { en: still 1/1, zh-CN: 仍是 1/1 }
-        title: { en: The READY column still shows 1/1, zh-CN: READY 列仍显示 1/1 }
-        text:
-          en: |-
-            `1/1` counts the containers that were ready in the kubelet’s last report. The node controller changed a different field, the Pod’s Ready condition, which this column doesn’t show.
-
-            `kubectl describe pod` shows that field under Conditions, and `kubectl get nodes` lists the node as `NotReady`.
-          zh-CN: |-
-            `1/1` 是 kubelet 最后一次上报时就绪的容器数。节点控制器修改的是另一个字段，即 Pod 的 Ready Condition（就绪状况），而这一列不显示该字段。
-
-            在 `kubectl describe pod` 的 Conditions 里可以看到这个字段。`kubectl get nodes` 也会把节点显示为 `NotReady`。
-        look: [walkthrough, kubectl, nodes]
-        subject: [object/Pod]
-        proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[nginx].ready', 'status.conditions[Ready].status'] }
-        on: { type: output, stdout: '/1.1 +Running/' }
-        after: none-ready
       - id: no-execute
         short: { en: taint, zh-CN: 污点 }
         title: { en: The Pod tolerates the taint for 5 minutes, zh-CN: 节点有了污点，Pod 可容忍 5 分钟 }
@@ -262,7 +232,7 @@ chapters:
         after: unknown
     questions:
       - id: when-is-it-replaced
-        after: still-one
+        after: none-ready
         premise:
           en: A node running a Deployment’s Pod has just become NotReady.
           zh-CN: 宕机的节点刚变为 NotReady。
@@ -288,6 +258,31 @@ chapters:
             because:
               en: The node has five minutes to recover before its Pod is evicted.
               zh-CN: 如果节点 5 分钟后仍未恢复，集群就会驱逐并替换 Pod。
+  - id: doubt
+    title: { en: A minute later, zh-CN: 1 分钟后 }
+    intro:
+      en: List the Pods again.
+      zh-CN: 再次列出 Pod。
+    do:
+      - kubectl: get pods
+    milestones:
+      - id: still-one
+        short: { en: still 1/1, zh-CN: 仍是 1/1 }
+        title: { en: The READY column still shows 1/1, zh-CN: READY 列仍显示 1/1 }
+        text:
+          en: |-
+            `1/1` counts the containers that were ready in the kubelet’s last report. The node controller changed a different field, the Pod’s Ready condition, which this column doesn’t show.
+
+            `kubectl describe pod` shows that field under Conditions, and `kubectl get nodes` lists the node as `NotReady`.
+          zh-CN: |-
+            `1/1` 是 kubelet 最后一次上报时就绪的容器数。节点控制器修改的是另一个字段，即 Pod 的 Ready Condition（就绪状况），而这一列不显示该字段。
+
+            在 `kubectl describe pod` 的 Conditions 里可以看到这个字段。`kubectl get nodes` 也会把节点显示为 `NotReady`。
+        look: [walkthrough, kubectl, nodes]
+        subject: [object/Pod]
+        proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[nginx].ready', 'status.conditions[Ready].status'] }
+        on: { type: output, stdout: '/1.1 +Running/' }
+        after: no-execute
   - id: eviction
     title: { en: Six minutes later, zh-CN: 6 分钟后 }
     intro:
@@ -412,7 +407,9 @@ chapters:
       zh-CN: 给这个节点恢复供电。
     do:
       - heal: power
-      - wait: 6s
+      - until:
+          - event: { type: storage, resource: nodes, ready: 'True', taints: '/^$/' }
+      - wait: 1s
     milestones:
       - id: power-back
         short: { en: power on, zh-CN: 恢复供电 }
@@ -446,7 +443,8 @@ chapters:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
-        on: { type: storage, op: put, resource: leases, object: '/^kube-node-lease/' }
+          - { type: watch, event: DELETED, resource: pods, toKind: kube-controller-manager }
+        on: { type: watch, event: DELETED, resource: pods, toKind: kube-controller-manager }
         after: confirmed
       - id: ready-again
         short: { en: Ready, zh-CN: Ready }
@@ -524,7 +522,7 @@ experiment:
     - requests: { service: default/web, perSecond: 1 }
     - wait: 15s
     - { mark: { en: reboot, zh-CN: 重启 }, as: reboot }
-    - fault: { fault: host-down, target: $nodeOf(web-), for: 70s }
+    - fault: { fault: host-down, target: $nodeOf(web-), for: 65s }
     - wait: 105s
     - { mark: { en: power failure, zh-CN: 断电 }, as: cut }
     - fault: { fault: host-down, target: $nodeOf(web-) }

@@ -270,8 +270,11 @@ chapters:
       en: The power comes back.
       zh-CN: 恢复供电。
     do:
-      - heal: docker-power
       - heal: node-power
+      # Docker's boot takes no simulated time, so the node gets a head start.
+      - until:
+          - pods: { prefix: shop-, deleting: true, count: 0 }
+      - heal: docker-power
       - wait: 25s
     milestones:
       - id: docker-back

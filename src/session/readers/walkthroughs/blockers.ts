@@ -11,7 +11,10 @@ import { APISERVER, ETCD } from './plan.ts'
 const MAX_REPLICAS = 7
 
 /** Looks up processes by ID, to avoid scanning what may be thousands of node processes. */
-export function listReplicas(actor: Actor, { processes }: DiagramTables): readonly ProcessView[] {
+export function listReplicas(
+  actor: Actor,
+  { processes }: Pick<DiagramTables, 'processes'>,
+): readonly ProcessView[] {
   const process = processes.get(actor)
   if (process !== undefined) return [process]
   return Array.from(

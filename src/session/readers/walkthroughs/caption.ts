@@ -1,6 +1,11 @@
 // Builds the one caption of a walkthrough. A step's own text is shown only while that step is happening. At all
 // other times, the caption is derived from what the pending step is waiting for.
 
+import {
+  KUBELET_START_MICROS,
+  POD_NETWORK_START_MICROS,
+  RUNTIME_CHECK_MICROS,
+} from '../../../cluster/node/boot.ts'
 import { milliseconds, seconds } from '../../../simulator/micros.ts'
 import { findEtcdLeader } from '../../projections/leaders.ts'
 import type { Caption, Countdown } from '../../protocol/walkthrough-view.ts'
@@ -8,7 +13,7 @@ import { findActiveReplica, isAwaitingLease, listPoweredOffHosts } from './block
 import type { Snapshot } from './focus.ts'
 import { findBlockingFailure } from './focus.ts'
 import type { Context, Explanation } from './plan.ts'
-import { APISERVER, CONTROLLER_MANAGER, ETCD, hasBadge, isLost, SCHEDULER } from './plan.ts'
+import { APISERVER, CONTROLLER_MANAGER, ETCD, findNodeBoot, hasBadge, isLost, SCHEDULER } from './plan.ts'
 import { findStalledConnection } from './plans/failover.ts'
 import { isProcessOf } from './plans/loop-steps.ts'
 import type { Progress, TimedStep } from './progress.ts'
@@ -16,6 +21,7 @@ import { OVERDUE_MICROS } from './progress.ts'
 import { describeOtherHosts, stopsAt } from './texts/blockers.ts'
 import * as delays from './texts/delays.ts'
 import { awaitsLeases } from './texts/failover.ts'
+import { awaitsPodNetwork, boot } from './texts/node-recovery.ts'
 import { formatStepLabel, powerOn } from './texts/phrases.ts'
 import { raftBody } from './trace/messages.ts'
 import { findRootOwner } from './trace/tracked-object.ts'
@@ -26,6 +32,8 @@ const NOTICEABLE_MICROS = milliseconds(300)
 const ORDINARY_DELAY_MICROS = seconds(5.5)
 /** A watch that has moved to another member catches up within this time. */
 const WATCH_RESUME_MICROS = seconds(1)
+/** Once the Pod network is up, a waiting Pod starts within this time. */
+const SANDBOX_MICROS = milliseconds(500)
 
 export function buildCaption(progress: Progress, { context }: Snapshot): Caption {
   const { plan, status } = progress
@@ -91,6 +99,8 @@ function explainDelay(
   const isDropped = message !== undefined && isLost(message, context)
   const lacksReceiver = step.verb === 'notify' && message === undefined && inactiveKinds.length > 0
   if (idleMicros <= NOTICEABLE_MICROS && !isDropped && !lacksReceiver) return undefined
+  const bootDelay = explainBoot(step, context)
+  if (bootDelay !== undefined) return bootDelay
   const usesApi = step.requires.includes(APISERVER) || step.requires.includes(ETCD)
   if (usesApi && context.outage === null && findEtcdLeader(diagram) === undefined) return delays.election
   if (usesApi && findActiveReplica(APISERVER, diagram) === undefined) return delays.apiserverStarting
@@ -102,6 +112,18 @@ function explainDelay(
   if (step.verb === 'notify') return delays.brokenWatch(step.to)
   if (step.verb === 'store') return delays.uncommitted
   return usesApi ? delays.retry(step.from) : delays.working(step.to)
+}
+
+/** Attributes a slow step to a node that is still booting. */
+function explainBoot(step: TimedStep, context: Context): Explanation | undefined {
+  const change = findNodeBoot(step, context)
+  if (change === undefined) return undefined
+  const uptime = context.now - change.at
+  if (uptime <= KUBELET_START_MICROS + RUNTIME_CHECK_MICROS) return boot(change.host)
+  const needsSandbox = step.requires.includes(`${change.host}/containerd`)
+  return needsSandbox && uptime <= POD_NETWORK_START_MICROS + SANDBOX_MICROS
+    ? awaitsPodNetwork(change.host)
+    : undefined
 }
 
 /** Attributes a slow step to an etcd member that has failed while the others have a quorum. */

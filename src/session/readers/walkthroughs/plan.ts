@@ -109,6 +109,8 @@ export interface PlannedRound {
   readonly steps: readonly PlannedStep[]
   /** Scales the screen time of its steps. Defaults to 1. */
   readonly tempo?: number
+  /** The round runs concurrently with the previous one. It is told after that one ends, or at this time at the latest. */
+  readonly deferredUntil?: number | undefined
 }
 
 export interface CreationSubjects {
@@ -142,6 +144,10 @@ export const FAST_FORWARD_SPEED = 8
 
 /** Numbered steps have IDs such as `7`, `13.2` and `A1`. */
 export const hasBadge = ({ id }: { readonly id: string }): boolean => /^[A-Z]?\d/.test(id)
+
+/** Returns the latest power-on of a node whose kubelet or runtime the step requires. */
+export const findNodeBoot = ({ requires }: TracedStep, { powerChanges }: Context): PowerChange | undefined =>
+  powerChanges.findLast(({ host, isOn }) => isOn && requires.some((actor) => actor.startsWith(`${host}/`)))
 
 export const isLost = ({ seq }: Delivery, { index, now }: Context): boolean =>
   (index.objects.lostAtBySeq.get(seq) ?? Number.POSITIVE_INFINITY) <= now

@@ -48,7 +48,7 @@ describe('captions that used to blame the wrong failure', () => {
     cluster.toggle(podNode, 'etcd-2', 'etcd-3')
     expect(cluster.wait(5)?.caption.action).toMatchObject({ kind: 'power-on', host: podNode })
     cluster.toggle(podNode)
-    expect(cluster.wait(15)?.steps.find(({ id }) => id === '13.3')?.state).toBe('done')
+    expect(cluster.wait(25)?.steps.find(({ id }) => id === '13.3')?.state).toBe('done')
     expect(cluster.caption).toMatch('stops at the status update | etcd has no quorum')
   })
 
@@ -73,7 +73,18 @@ describe('captions that used to blame the wrong failure', () => {
     cluster.rewind()
     cluster.toggle('node-1', 'node-2', 'node-3')
     expect(cluster.wait(70)?.countdown).toBeNull()
-    expect(cluster.caption).toMatch('stops evicting | node-1, node-2 and node-3 are off')
+    expect(cluster.caption).toMatch('no new evictions | node-1, node-2 and node-3 are off')
+  })
+
+  test('when all nodes fail, the caption follows the one that was tainted before evictions stopped', async () => {
+    const lab = await FollowedCluster.open({ scenario: 'lab', etcd: 1 })
+    lab.type('create deployment web --image=nginx:1.29 --replicas=3')
+    lab.wait(10)
+    lab.toggle('node-1')
+    lab.wait(15)
+    lab.toggle('node-2', 'node-3')
+    expect(lab.wait(70)).toMatchObject({ host: 'node-1', status: 'running' })
+    expect(lab.caption).toMatch('is evicted only after 300 s')
   })
 
   test('a Pod whose node reboots before it was reported starts over on the node', () => {
@@ -81,7 +92,9 @@ describe('captions that used to blame the wrong failure', () => {
     cluster.toggle('control-plane-1')
     cluster.wait(10)
     cluster.toggle(podNode, podNode)
-    cluster.wait(5)
+    cluster.wait(3)
+    expect(cluster.caption).toMatch('Booting is assumed to take 5 s')
+    cluster.wait(15)
     expect(cluster.caption).toMatch('stops at step 13 | The control plane is down')
     cluster.finish(() => cluster.caption.includes('started on'))
     expect(countServingPods('web')).toBe(1)

@@ -1,13 +1,14 @@
 // Determines how far a plan has come: when each step is shown, which one is current, and whether the next one is
 // blocked or merely slow.
 
+import { POD_NETWORK_START_MICROS } from '../../../cluster/node/boot.ts'
 import { milliseconds, seconds } from '../../../simulator/micros.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 import { endTimeOf } from '../../history/event-end.ts'
 import type { WalkthroughView } from '../../protocol/walkthrough-view.ts'
 import { findBlockers } from './blockers.ts'
 import type { Blocker, Context, Explanation, Plan, PlannedRound, PlannedStep } from './plan.ts'
-import { ETCD, isLost } from './plan.ts'
+import { ETCD, findNodeBoot, isLost } from './plan.ts'
 import { explainBlockers, stalled } from './texts/blockers.ts'
 
 /** Messages that were in flight when etcd lost its quorum can still commit a write within this time. */
@@ -100,6 +101,8 @@ function assignTimes(plan: Plan, context: Context): readonly TimedStep[] {
     for (const step of round.steps) {
       const previous = steps.at(-1)
       const isWaiting = step.verb === 'wait' && (previous === undefined || isComplete(previous, context))
+      if (step === round.steps[0] && previous?.endsAt === null)
+        earliest = Math.max(earliest, round.deferredUntil ?? 0)
       const beginsAt = Math.max(earliest, isWaiting ? plan.startedAt : getEarliestTime(step))
       const eventEnd = step.event === undefined ? step.at : endTimeOf(step.event)
       const endsAt = eventEnd === undefined ? null : Math.max(beginsAt, eventEnd)
@@ -149,10 +152,8 @@ function findBlock(
     ({ actor }) => actor !== ETCD || !canStillCommit,
   )
   // A node that has just booted gets its chance first, because it can list its Pods from the apiserver's cache.
-  const bootedAt =
-    powerChanges.findLast(
-      ({ host, isOn }) => isOn && step.requires.some((actor) => actor.startsWith(`${host}/`)),
-    )?.at ?? 0
+  const boot = findNodeBoot(step, context)
+  const bootedAt = boot === undefined ? 0 : boot.at + POD_NETWORK_START_MICROS
   const isOverdue =
     step.delay === undefined && step.verb !== 'wait' && now - Math.max(advancedAt, bootedAt) > OVERDUE_MICROS
   // A write that wasn't stored has to be sent again, and any other step may have to read from the API first.

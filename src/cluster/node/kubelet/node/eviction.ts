@@ -31,8 +31,6 @@ interface EvictionSignal {
   readonly resource: 'memory' | 'ephemeral-storage'
   readonly threshold: string
   readonly condition: string
-  readonly pressureReason: string
-  readonly recoveryReason: string
 }
 
 const SIGNALS: Readonly<Record<PressureResource, EvictionSignal>> = {
@@ -40,15 +38,11 @@ const SIGNALS: Readonly<Record<PressureResource, EvictionSignal>> = {
     resource: 'memory',
     threshold: '100Mi',
     condition: 'MemoryPressure',
-    pressureReason: 'NodeHasInsufficientMemory',
-    recoveryReason: 'NodeHasSufficientMemory',
   },
   disk: {
     resource: 'ephemeral-storage',
     threshold: String(EVICTION_THRESHOLDS.disk),
     condition: 'DiskPressure',
-    pressureReason: 'NodeHasDiskPressure',
-    recoveryReason: 'NodeHasNoDiskPressure',
   },
 }
 
@@ -61,29 +55,20 @@ const IMMEDIATE_EVICTION_GRACE_SECONDS = 1
 /** Pods of this priority and above are critical, and never evicted. */
 const CRITICAL_PRIORITY = 2_000_000_000
 
-/** Runs one eviction check. Returns the reasons of the Node Events to record. */
-export function runEvictionManager(
-  state: KubeletState,
-  context: Context,
-  runner: KubeletRunner,
-): readonly string[] {
-  const eventReasons: string[] = []
+/** Runs one eviction check. */
+export function runEvictionManager(state: KubeletState, context: Context, runner: KubeletRunner): void {
   // Reclaim at most once per check, because one eviction may relieve both kinds of pressure.
   let hasReclaimed = false
   for (const pressureResource of PRESSURE_RESOURCES) {
-    const signal = SIGNALS[pressureResource]
     const lastObservedAt = state.pressure[pressureResource]
     const availableBytes = getAvailableIfBelowThreshold(state, pressureResource, context)
     if (availableBytes !== null) {
       state.pressure = Object.freeze({ ...state.pressure, [pressureResource]: context.now })
-      if (lastObservedAt === null) eventReasons.push(signal.pressureReason)
       if (!hasReclaimed) hasReclaimed = reclaim(state, pressureResource, availableBytes, context, runner)
     } else if (lastObservedAt !== null && context.now - lastObservedAt >= PRESSURE_TRANSITION_PERIOD) {
       state.pressure = Object.freeze({ ...state.pressure, [pressureResource]: null })
-      eventReasons.push(signal.recoveryReason)
     }
   }
-  return eventReasons
 }
 
 /** Returns true if it started removing images or dead containers, or evicted a Pod. */

@@ -22,7 +22,7 @@ const API_VERSION = 'coordination.k8s.io/v1'
 const LEASE_NAMESPACE = 'kube-node-lease'
 const LEASE_DURATION_SECONDS = 40
 const RENEW_INTERVAL = seconds(10)
-/** Spreads out the renewals of nodes that started together. */
+/** Each interval is longer by up to this share. */
 const LEASE_JITTER = 0.04
 const RENEW_ATTEMPTS = 5
 const TICK: Message = Object.freeze({ type: 'node-lease' })
@@ -30,9 +30,22 @@ const TICK: Message = Object.freeze({ type: 'node-lease' })
 /** Uses `join` because the path is long-lived, and V8 would store a concatenated string as a larger rope. */
 export const leasePathOf = (node: string): string => [resourcePath(LEASES, LEASE_NAMESPACE), node].join('/')
 
+/**
+ * Renews the Lease now, and again after a random part of the interval. Real machines boot at different times,
+ * which spreads their heartbeats, whereas ours all start together.
+ */
+export function startLeaseLoop(state: KubeletState, context: Context, runner: KubeletRunner): void {
+  context.timer(micros(RENEW_INTERVAL * context.random()), TICK)
+  sendRenewal(state, context, runner)
+}
+
 /** Runs one iteration of the renewal loop. */
 export function handleLeaseTick(state: KubeletState, context: Context, runner: KubeletRunner): void {
   context.timer(micros(RENEW_INTERVAL * (1 + LEASE_JITTER * context.random())), TICK)
+  sendRenewal(state, context, runner)
+}
+
+function sendRenewal(state: KubeletState, context: Context, runner: KubeletRunner): void {
   if (state.isRenewingLease || !state.registered) return
   state.isRenewingLease = true
   const { leaseMetadata: metadata, leaseSpec, leasePath, nodeName: holderIdentity } = state

@@ -5,6 +5,7 @@ import { hex32 } from '../../../../linux/encodings/hex.ts'
 import { seconds } from '../../../../simulator/micros.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
 import { hashString } from '../../../../simulator/random.ts'
+import { findCondition } from '../../../api/conditions.ts'
 import type { Node } from '../../../api/objects.ts'
 import { getNodeModule } from '../../lazy.ts'
 import type { NodeReport } from '../effects.ts'
@@ -70,9 +71,7 @@ export function buildNodeReport(state: KubeletState, freshNode: Node | null, tim
 export function handleStatusTick(state: KubeletState, context: Context, runner: KubeletRunner): void {
   context.timer(STATUS_PERIOD, TICK)
   traceUsage(state, context)
-  if (needsEvictionCheck(state, context))
-    for (const reason of runEvictionManager(state, context, runner))
-      recordNodeEvent(state, reason, context, runner)
+  if (needsEvictionCheck(state, context)) runEvictionManager(state, context, runner)
   enforceDiskLimits(state, context, runner)
   if (state.disk.mounts !== undefined) getNodeModule(context).networkDisks.releaseDisks(state)
   const gcError = garbageCollectImages(state, context, runner)
@@ -88,11 +87,11 @@ export function handleStatusTick(state: KubeletState, context: Context, runner: 
 /** Writes the Node status if it has changed or `REPORT_PERIOD` has elapsed. */
 export function syncNodeStatus(state: KubeletState, context: Context, runner: KubeletRunner): void {
   const notReadyReason = getNotReadyReason(state, context.now)
-  const ready = notReadyReason === ''
-  if (state.wasReady !== ready) recordReadinessChange(state, ready, context, runner)
   if (!state.registered || state.isReportingNodeStatus || state.apiNode === null) return
+  recordCordonChange(state, state.apiNode, context, runner)
   const isDue = context.now - state.nodeReportedAt >= REPORT_PERIOD
   if (!isDue && isStatusUpToDate(state, state.apiNode, notReadyReason, context)) return
+  recordConditionChanges(state, state.apiNode, context, runner)
   state.isReportingNodeStatus = true
   runner.start(state, 'reportNodeStatus', [], context)
 }
@@ -120,16 +119,29 @@ function isStatusUpToDate(state: KubeletState, node: Node, notReadyReason: strin
   return isUnchanged
 }
 
-function recordReadinessChange(
+/**
+ * Records an Event for each condition that differs from the stored one. That includes the conditions that the node
+ * controller set to Unknown while this kubelet was unreachable.
+ */
+function recordConditionChanges(
   state: KubeletState,
-  ready: boolean,
+  node: Node,
   context: Context,
   runner: KubeletRunner,
 ): void {
-  // Every kubelet starts out not ready, which is not worth an Event.
-  const shouldRecordEvent = state.wasReady !== null || ready
-  if (shouldRecordEvent) recordNodeEvent(state, ready ? 'NodeReady' : 'NodeNotReady', context, runner)
-  state.wasReady = ready
+  const { conditions = [] } = buildNodeStatus(collectStatusInputs(state, context), node.status)
+  for (const { type, status, reason = '' } of conditions)
+    if (findCondition(node.status.conditions, type)?.status !== status)
+      // For example, the condition's reason `KubeletHasDiskPressure` becomes `NodeHasDiskPressure`.
+      recordNodeEvent(state, reason.replace('Kubelet', 'Node'), context, runner)
+}
+
+/** Models `recordNodeSchedulableEvent`. */
+function recordCordonChange(state: KubeletState, node: Node, context: Context, runner: KubeletRunner): void {
+  const isUnschedulable = node.spec.unschedulable === true
+  if (state.wasUnschedulable === isUnschedulable) return
+  state.wasUnschedulable = isUnschedulable
+  recordNodeEvent(state, isUnschedulable ? 'NodeNotSchedulable' : 'NodeSchedulable', context, runner)
 }
 
 export function recordStartupEvents(state: KubeletState, context: Context, runner: KubeletRunner): void {
@@ -172,4 +184,15 @@ export function deriveMachineID(node: string): string {
     parts.push(hex32(hash))
   }
   return parts.join('')
+}
+
+/** Returns a random UUID, like /proc/sys/kernel/random/boot_id. */
+export function generateBootID(context: Context): string {
+  let digits = ''
+  while (digits.length < 32)
+    digits += Math.floor(context.random() * 65_536)
+      .toString(16)
+      .padStart(4, '0')
+  const hex = (from: number, to: number): string => digits.slice(from, to)
+  return `${hex(0, 8)}-${hex(8, 12)}-4${hex(13, 16)}-a${hex(17, 20)}-${hex(20, 32)}`
 }

@@ -55,6 +55,7 @@ export function updateStatus(
     hostIP: state.ip,
     startTime: worker.startTime,
     previous: worker.status,
+    isFirstStatus: worker.statusVersion === 0,
     finished: podIsTerminal,
     isFinalStatus: worker.isFinished,
     initStatusesAtStop: worker.initStatusesAtStop,

@@ -45,6 +45,8 @@ export interface PodStatusInputs {
   readonly startTime: string
   /** The last reported status. */
   readonly previous: PodStatus
+  /** True if this kubelet process hasn't generated a status for the Pod yet. */
+  readonly isFirstStatus?: boolean
   /** True if no container will be restarted. */
   readonly finished: boolean
   /** True if the Pod has fully terminated, so this is its final status. */
@@ -75,9 +77,11 @@ export function generatePodStatus(pod: Pod, runtime: PodRuntime, inputs: PodStat
   let phase = wasTerminal
     ? (previous.phase as PodPhase)
     : getPodPhase(pod, initStatuses, containerStatuses, inputs.finished, hasAppStarted)
-  const ip = pod.spec.hostNetwork === true ? inputs.hostIP : (sandbox?.ip ?? '')
-  // A stopped sandbox has released its address, but the status keeps showing it.
-  const podIP = ip === '' ? previous.podIP : ip
+  const sandboxIP = sandbox?.state === 'SANDBOX_READY' ? sandbox.ip : ''
+  const ip = pod.spec.hostNetwork === true ? inputs.hostIP : sandboxIP
+  // A stopped sandbox has released its address, which the status shows for as long as the kubelet remembers it.
+  const rememberedIP = inputs.isFirstStatus ? undefined : previous.podIP
+  const podIP = ip === '' ? rememberedIP : ip
   const externalConditions = filterExternalConditions(previous.conditions)
   const conditionInputs = {
     pod,

@@ -19,8 +19,8 @@ export const notes = {
     look: 'timer',
     text: text('no eviction: too many nodes are NotReady', 'NotReady 的节点过多，驱逐已暂停'),
     why: text(
-      'When most nodes fail together, the node controller suspects the network and stops evicting Pods.',
-      '多数节点同时故障时，节点控制器会怀疑是网络问题，因此暂停驱逐 Pod。',
+      'When most nodes fail together, the node controller suspects the network and starts no new evictions.',
+      '多数节点同时故障时，节点控制器会怀疑是网络问题，因此不再发起新的驱逐。',
     ),
   }),
   evictionPending: (): ProblemNote => ({

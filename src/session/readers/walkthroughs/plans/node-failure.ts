@@ -21,6 +21,7 @@ import type {
   TracedStep,
 } from '../plan.ts'
 import { APISERVER, CONTROLLER_MANAGER, ETCD, FAST_FORWARD_SPEED } from '../plan.ts'
+import { OVERDUE_MICROS } from '../progress.ts'
 import * as texts from '../texts/node-failure.ts'
 import * as results from '../texts/node-failure-results.ts'
 import { controllerName, NODE_CONTROLLER, TAINT_EVICTION_CONTROLLER } from '../texts/phrases.ts'
@@ -265,7 +266,9 @@ function planTaint(
       summary: texts.summaries.checksTolerations,
     },
   ]
-  return [{ id: 'C', title: texts.titles.tainted, steps }]
+  // kube-proxy may take a second to remove the endpoint, by which time the node has been tainted.
+  const deferredUntil = notReady && notReady.at + OVERDUE_MICROS
+  return [{ id: 'C', title: texts.titles.tainted, steps, deferredUntil }]
 }
 
 /** Applies the node controller's own rule for a failure of so many nodes that it stops evicting. */

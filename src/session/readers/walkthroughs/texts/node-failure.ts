@@ -113,8 +113,8 @@ export function notReady(node: string): RoundExplanations {
 export const awaitsTaint = (node: string): Explanation => ({
   heading: text(`${node} is NotReady`, `${node} 处于 NotReady`),
   detail: text(
-    'The node controller will taint it in an upcoming check.',
-    '节点控制器会在随后的检查中给节点添加污点。',
+    'The node controller taints it next. By default, it taints at most one node every 10 s.',
+    '接下来节点控制器会添加污点，默认每 10 秒最多处理一个节点。',
   ),
 })
 
@@ -156,7 +156,7 @@ export function evictionsPaused(
 ): Explanation {
   const off = areOff(nodesOff)
   return {
-    heading: text('Kubernetes stops evicting', 'Kubernetes 暂停驱逐'),
+    heading: text('Kubernetes starts no new evictions', 'Kubernetes 不再发起新的驱逐'),
     detail: text(
       `${off.en}. With ${notReadyCount} of ${total} nodes NotReady, the node controller suspects a network problem.`,
       `${off['zh-CN']}。${total} 个节点中有 ${notReadyCount} 个 NotReady，节点控制器怀疑是网络出了问题。`,

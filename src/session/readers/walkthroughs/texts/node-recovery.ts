@@ -1,8 +1,12 @@
 // The captions of a node's return.
 
+import { KUBELET_START_MICROS } from '../../../../cluster/node/boot.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import type { Explanation } from '../plan.ts'
+import { toSeconds } from './phrases.ts'
+
+const BOOT = toSeconds(KUBELET_START_MICROS)
 
 export interface RoundTexts {
   readonly title: LocalizedText
@@ -18,8 +22,8 @@ export const titles = {
 export const boot = (node: string): Explanation => ({
   heading: text(`${node} is on again`, `${node} 已恢复供电`),
   detail: text(
-    'No container survived the power failure. A real machine would take longer to boot.',
-    '断电前的容器都已停止。真实的机器开机需要更长时间。',
+    `No container survived the power failure. Booting is assumed to take ${BOOT} s here; a real server can take minutes.`,
+    `断电前的容器都已停止。这里假定开机需要 ${BOOT} 秒，真实的服务器可能需要几分钟。`,
   ),
 })
 
@@ -28,6 +32,14 @@ export const list = (node: string): Explanation => ({
   detail: text(
     `The list tells it what should run on ${node} now, including the changes that it missed.`,
     `通过 list，kubelet 得知 ${node} 现在应该运行什么，包括断电期间的变更。`,
+  ),
+})
+
+export const awaitsPodNetwork = (node: string): Explanation => ({
+  heading: text(`The Pod network is starting on ${node}`, `${node} 上的 Pod 网络正在启动`),
+  detail: text(
+    'A Pod needs a new sandbox and IP address before its containers can start.',
+    'Pod 要先获得新的沙箱和 IP 地址，容器才能启动。',
   ),
 })
 
