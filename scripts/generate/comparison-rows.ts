@@ -88,6 +88,12 @@ const ROWS: readonly Row[] = [
     'etcd 成员崩溃、挂起、断电或 kube-apiserver 崩溃时的报错、耗时、监听、健康检查端点和租约丢失情况',
   ),
   matchRateRow(
+    'node-failures',
+    'observations',
+    'Timing, Events, Pod statuses, endpoints and kubectl’s errors when one of three workers loses power, reboots, is partitioned or cordoned, or its kubelet stops',
+    '3 个工作节点中的 1 个断电、重启、网络分区、被封锁或 kubelet 停止时的耗时、事件、Pod 状态、端点和 kubectl 报错',
+  ),
+  matchRateRow(
     'nodes',
     'rows',
     'Pod lifecycle: output of `kubectl get pods -w`',

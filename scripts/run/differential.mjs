@@ -14,6 +14,7 @@ const input = {
   main: 'src/entrypoints/differential/main.ts',
   inside: 'src/entrypoints/differential/real-nodes/inside.ts',
   'etcd-inside': 'src/entrypoints/differential/etcd/inside.ts',
+  'node-failures-inside': 'src/entrypoints/differential/node-failures/inside.ts',
 }
 await build({
   configFile: join(root, 'scripts', 'build', 'command-line.config.ts'),

@@ -155,10 +155,26 @@ export const KNOWN_NODE_DIFFERENCES: readonly KnownDifference[] = [
     reason:
       'Whether a final status keeps its last state is a race with the removal of the older container. Ours never keeps it.',
   },
+]
+
+export const KNOWN_NODE_FAILURE_DIFFERENCES: readonly KnownDifference[] = [
   {
-    pattern: /^kubelet-restarts status only ours: done status\.podIP/,
+    pattern: /^(power-loss|reboot), recovery: Ready condition: .*; ours \w+ → False → True$/,
     cause: 'chosen',
-    reason: 'A restarted kubelet drops the address of a Pod that has ended. Ours keeps it.',
+    reason:
+      'A real kubelet reports Ready=False if its first status precedes its first runtime check, which it didn’t in the recorded runs. After a boot, ours always does.',
+  },
+  {
+    pattern:
+      /^reboot, recovery: Events of the Node: real (.*), (kubelet Rebooted.*); ours \1, kubelet NodeReady, \2$/,
+    cause: 'chosen',
+    reason: 'This Event follows Ready=False.',
+  },
+  {
+    pattern: /^power-loss, duration of kubectl logs cache: .*; ours 3$/,
+    cause: 'chosen',
+    reason:
+      'A real first attempt also waits for the node’s stale ARP entry to be invalidated. We have no ARP cache.',
   },
 ]
 

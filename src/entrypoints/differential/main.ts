@@ -5,6 +5,7 @@ import type { Comparison } from './comparison.ts'
 import { etcd } from './etcd/index.ts'
 import { kubectl } from './kubectl/index.ts'
 import { manifests } from './manifests/index.ts'
+import { nodeFailures } from './node-failures/index.ts'
 import { nodes } from './nodes/index.ts'
 import { proxy } from './proxy/index.ts'
 import { INSTALL_INSTRUCTIONS } from './real-programs.ts'
@@ -12,7 +13,16 @@ import { recordStats } from './recorded-figures.ts'
 import { workflows } from './workflows/index.ts'
 import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = [manifests, workflows, writes, proxy, kubectl, etcd, nodes]
+const COMPARISONS: readonly Comparison[] = [
+  manifests,
+  workflows,
+  writes,
+  proxy,
+  kubectl,
+  etcd,
+  nodes,
+  nodeFailures,
+]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match PATTERN] [--record] [--reuse]`

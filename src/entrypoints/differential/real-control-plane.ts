@@ -34,7 +34,7 @@ export interface RealControlPlane {
   readonly api: ApiClient
   /** A client with administrator permissions and the user name `kubelet`. */
   readonly kubeletApi: ApiClient
-  /** Returns a kubeconfig for `system:kube-proxy` or for a node user such as `system:node:node-1`. */
+  /** Returns a kubeconfig for `admin`, `system:kube-proxy` or a node user such as `system:node:node-1`. */
   buildKubeconfig(user: string): string
   /** The path of the audit log, which has one JSON event per line. */
   readonly auditLog: string

@@ -28,12 +28,24 @@ export interface Side extends BaseSide {
   settle(): Promise<void>
 }
 
+/** `cable` disconnects a node from everything. `firewall` drops only its packets to the control plane. */
+export type Partition = 'cable' | 'firewall'
+
+export interface KubectlResult {
+  /** stderr, followed by stdout. */
+  readonly output: string
+  readonly seconds: number
+}
+
 /** A cluster for workflows about nodes, where timing matters. */
 export interface TimedSide extends BaseSide {
   /** In seconds. */
   now(): number
   advance(seconds: number): Promise<void>
   setKubelet(node: string, isOn: boolean): Promise<void>
+  setNetwork(node: string, partition: Partition, isConnected: boolean): Promise<void>
+  /** Runs the real kubectl on a real cluster, and the built-in one in the simulation. `line` has no quotes. */
+  kubectl(line: string): Promise<KubectlResult>
   /**
    * Starts sending requests from node-1 to the Service `namespace/name`. The returned function stops them and
    * returns the number that failed.
@@ -101,6 +113,8 @@ function createSimulatedSide({ api, control, advance }: SimulatedCluster): Side 
     const body = { fault, target }
     faults.set(target, (await control.requestOrThrow<{ id: string }>('POST', '/faults', { body })).id)
   }
+  const readClock = async (): Promise<number> =>
+    (await control.requestOrThrow<ClockState>('GET', '/clock')).now / 1_000_000
   let lastSeq = 0
   let now = 0
   return {
@@ -109,10 +123,19 @@ function createSimulatedSide({ api, control, advance }: SimulatedCluster): Side 
     settle: () => advance('15s'),
     setPower: (node, isOn) => setFault('host-down', node, isOn),
     setKubelet: (node, isOn) => setFault('process-down', `${node}/kubelet`, isOn),
+    setNetwork: (node, partition, isConnected) =>
+      setFault('partition', partition === 'cable' ? node : `${node}~control-plane-1`, isConnected),
+    async kubectl(line) {
+      const startedAt = await readClock()
+      const body = { line: `kubectl ${line}` }
+      type Output = Record<'stdout' | 'stderr', string>
+      const { stdout, stderr } = await control.requestOrThrow<Output>('POST', '/kubectl', { body })
+      return { output: stderr + stdout, seconds: (await readClock()) - startedAt }
+    },
     async advance(seconds) {
       // Set the time before advancing, so that watch events received meanwhile get the same timestamp
       // regardless of socket timing.
-      now = (await control.requestOrThrow<ClockState>('GET', '/clock')).now / 1_000_000 + seconds
+      now = (await readClock()) + seconds
       await advance(`${seconds}s`)
     },
     async startRequests(service) {

@@ -1,14 +1,13 @@
 // Compares what clients see when etcd members or the apiserver fail. observations.md lists the scripted
 // failures (workflows) and what is observed in each.
 import { execFile, spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Comparison } from '../comparison.ts'
+import { KNOWN_ETCD_DIFFERENCES } from '../known-differences.ts'
+import type { FailureSuite, Observations } from '../observations.ts'
+import { runFailureSuite } from '../observations.ts'
 import { buildSearchPath, findMissingControlPlanePrograms, findMissingPrograms } from '../real-programs.ts'
-import type { ComparedObservation } from './compare.ts'
-import { compareObservations, listUnknownDifferences, RECORDING_PATH, readRecording } from './compare.ts'
-import type { Observations } from './observe.ts'
 import { observe } from './observe.ts'
 import { runWorkflow } from './run-workflow.ts'
 import { startSimulatedSide } from './simulated-side.ts'
@@ -18,6 +17,8 @@ import { ETCD_WORKFLOWS } from './workflows.ts'
 /** The PID namespace ensures that no process outlives the workflow, even a frozen one. */
 const UNSHARE_FLAGS = ['--map-root-user', '--net', '--pid', '--fork', '--kill-child']
 const MAX_LOG_BYTES = 16 * 1024 * 1024
+const TOLERANCE_SECONDS = 2
+const TOLERANCE_RATIO = 0.25
 
 async function observeRealRun(workflow: EtcdWorkflow): Promise<Observations> {
   const script = fileURLToPath(new URL('./etcd-inside.js', import.meta.url))
@@ -27,6 +28,16 @@ async function observeRealRun(workflow: EtcdWorkflow): Promise<Observations> {
   return observe(workflow, JSON.parse(stdout))
 }
 
+export const ETCD_SUITE: FailureSuite<EtcdWorkflow> = {
+  workflows: ETCD_WORKFLOWS,
+  recordingPath: 'src/entrypoints/differential/etcd/testdata/recorded.json',
+  knownDifferences: KNOWN_ETCD_DIFFERENCES,
+  getTolerance: (seconds) => Math.max(TOLERANCE_SECONDS, TOLERANCE_RATIO * seconds),
+  observeRealRun,
+  observeSimulatedRun: async (workflow, seed) =>
+    observe(workflow, await runWorkflow(await startSimulatedSide(seed), workflow)),
+}
+
 export const etcd: Comparison = {
   name: 'etcd',
   findMissingDependencies: () => [
@@ -34,24 +45,5 @@ export const etcd: Comparison = {
     ...findMissingPrograms({ iptables: ['iptables'], iproute2: ['ip'] }),
     ...(spawnSync('unshare', [...UNSHARE_FLAGS, 'true']).status === 0 ? [] : ['Linux with user namespaces']),
   ],
-  async run({ seed, match, isRecording, isReusing }) {
-    const recording = readRecording()
-    const observations: ComparedObservation[] = []
-    for (const workflow of ETCD_WORKFLOWS.filter(({ name }) => new RegExp(match).test(name))) {
-      const reusedRuns = isReusing ? recording[workflow.name] : undefined
-      const realRuns = reusedRuns ?? (await Promise.all([observeRealRun(workflow), observeRealRun(workflow)]))
-      recording[workflow.name] = realRuns
-      if (isRecording) writeFileSync(RECORDING_PATH, `${JSON.stringify(recording, null, 2)}\n`)
-      const simulated = observe(workflow, await runWorkflow(await startSimulatedSide(seed), workflow))
-      observations.push(...compareObservations(workflow.name, realRuns, simulated))
-    }
-    const matchCount = observations.filter(({ isMatch }) => isMatch).length
-    const differences = listUnknownDifferences(observations)
-    return {
-      summary: `${matchCount} of ${observations.length} observations match; ${differences.length} differences are not known.`,
-      stats: { observations: [matchCount, observations.length] },
-      differences,
-      hasPassed: differences.length === 0,
-    }
-  },
+  run: (options) => runFailureSuite(ETCD_SUITE, options),
 }

@@ -1,15 +1,11 @@
 // Reduces the request log of a workflow (a scripted etcd failure, real or simulated) to the observations
 // listed in observations.md. Each sample in the log is one request and its result.
+import type { Observation, Observations } from '../observations.ts'
+import { roundTime } from '../observations.ts'
 import type { Sample, WorkflowLog } from './run-workflow.ts'
 import type { EtcdWorkflow } from './workflows.ts'
 
-/** A number is a time in seconds. */
-export type Observation = string | number | boolean
-/** An observation that doesn't apply to a run is undefined. */
-export type Observations = Readonly<Record<string, Observation | undefined>>
-
 const hasFailed = ({ error }: Sample): boolean => error !== null
-const roundTime = (seconds: number): number => Math.round(seconds * 10) / 10
 const maxTime = (times: readonly number[]) => (times.length === 0 ? undefined : roundTime(Math.max(...times)))
 const timeOrNever = (time?: number): Observation => (time === undefined ? 'never' : roundTime(time))
 const formatError = ({ status, error }: Sample): string =>

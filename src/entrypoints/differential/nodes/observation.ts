@@ -33,7 +33,7 @@ const ENVIRONMENT_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/ in \S+ \(\S+ including waiting\)\. Image size: \d+/g, ' in TIME. Image size: BYTES'],
 ]
 
-const normalize = (text: string): string =>
+export const normalize = (text: string): string =>
   [...MESSAGE_VERSION_REWRITES, ...ENVIRONMENT_REPLACEMENTS, ...RANDOM_REPLACEMENTS].reduce(
     (result, [from, to]) => result.replace(from, to),
     text,

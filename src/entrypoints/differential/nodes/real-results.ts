@@ -35,7 +35,7 @@ export async function runOnRealNodes(
   async function processQueue(): Promise<void> {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const { workflows, run } = next
-      await runInSandbox(next, (name, result) => {
+      await runInSandbox<[string, NodeWorkflowResult]>('inside', next, ([name, result]) => {
         const workflow = workflows.find((candidate) => candidate.name === name)
         if (workflow !== undefined) writeFileSync(getCachePath(workflow, run), JSON.stringify(result))
       })

@@ -9,6 +9,7 @@ import { dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { RealControlPlane } from '../real-control-plane.ts'
 import { findProgram } from '../real-programs.ts'
+import type { Partition } from '../sides.ts'
 import { SCRIPTS_DIRECTORY } from './sandbox.ts'
 
 export const BRIDGE = 'cluster'
@@ -146,6 +147,14 @@ export class RealNode {
   async powerOff(): Promise<void> {
     runIpCommands(`link delete ${this.name}`)
     if (this.process?.kill('SIGKILL') === true) await once(this.process, 'exit')
+  }
+
+  setNetwork(partition: Partition, isConnected: boolean): void {
+    const rule = ['INPUT', '--source', getNodeAddress(this.number), '--jump', 'DROP']
+    if (partition === 'firewall') execFileSync('iptables', [isConnected ? '--delete' : '--append', ...rule])
+    // Without `arp off`, the detached end of the veth pair would still answer the node.
+    else
+      runIpCommands(`link set ${this.name} ${isConnected ? `master ${BRIDGE} arp on` : 'nomaster arp off'}`)
   }
 
   /** Starts or stops the kubelet through a marker file that `node.sh` checks. */

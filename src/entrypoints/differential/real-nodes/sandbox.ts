@@ -4,10 +4,9 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import type { NodeWorkflowResult } from '../nodes/timed-runner.ts'
 import {
   buildSearchPath,
   findMissingControlPlanePrograms,
@@ -15,7 +14,6 @@ import {
   findProgram,
   SERVER_PACKAGE,
 } from '../real-programs.ts'
-import type { WorkflowLibrary } from '../workflows/workflow.ts'
 
 export const SCRIPTS_DIRECTORY = 'src/entrypoints/differential/real-nodes'
 
@@ -51,15 +49,19 @@ export function findMissingNodePrerequisites(): readonly string[] {
   ]
 }
 
-/** Runs the workflows in a new cluster. The sandbox terminates when this process exits for any reason. */
-export async function runInSandbox(
-  library: WorkflowLibrary,
-  onResult: (name: string, result: NodeWorkflowResult) => void,
+/**
+ * Runs an entry of `scripts/run/differential.mjs` in a new sandbox, which terminates when this process exits for
+ * any reason. The entry reads `workflows` from the file in its argument, and prints each result as a line of JSON.
+ */
+export async function runInSandbox<Result>(
+  entry: 'inside' | 'node-failures-inside',
+  workflows: object,
+  onResult: (result: Result) => void,
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'vitrine-nodes-'))
   const input = join(folder, 'workflows.json')
-  writeFileSync(input, JSON.stringify(library))
-  const entryScript = fileURLToPath(new URL('./inside.js', import.meta.url))
+  writeFileSync(input, JSON.stringify(workflows))
+  const entryScript = join(dirname(fileURLToPath(import.meta.url)), `${entry}.js`)
   const sandbox = spawn(
     'bash',
     [resolve(SCRIPTS_DIRECTORY, 'sandbox.sh'), folder, process.execPath, entryScript, input],
@@ -71,10 +73,7 @@ export async function runInSandbox(
     },
   )
   const closePromise = once(sandbox, 'close')
-  for await (const line of createInterface(sandbox.stdout)) {
-    const [name, result]: [string, NodeWorkflowResult] = JSON.parse(line)
-    onResult(name, result)
-  }
+  for await (const line of createInterface(sandbox.stdout)) onResult(JSON.parse(line))
   const [status] = await closePromise
   if (status !== 0) throw new Error(`The real nodes exited with code ${status}.`)
 }

@@ -1,5 +1,7 @@
 // Implements `TimedSide` with a real control plane and real nodes. It must run inside the sandbox, whose
 // network it configures.
+import { execFile } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +10,7 @@ import type { Node, Service } from '../../../cluster/api/objects.ts'
 import type { ApiClient } from '../api-client.ts'
 import { AuditLog } from '../audit-log.ts'
 import { startRealControlPlane } from '../real-control-plane.ts'
-import type { TimedSide } from '../sides.ts'
+import type { KubectlResult, TimedSide } from '../sides.ts'
 import { REQUESTS_PER_SECOND } from '../sides.ts'
 import {
   BRIDGE,
@@ -48,6 +50,16 @@ async function startRequests(api: ApiClient, service: string): Promise<() => Pro
   }
 }
 
+function runKubectl(kubeconfig: string, line: string): Promise<KubectlResult> {
+  const env = { ...process.env, KUBECONFIG: kubeconfig, HOME: tmpdir() }
+  const startedAt = performance.now()
+  return new Promise((resolve) =>
+    execFile('kubectl', line.split(' '), { env }, (_error, stdout, stderr) =>
+      resolve({ output: stderr + stdout, seconds: (performance.now() - startedAt) / 1_000 }),
+    ),
+  )
+}
+
 /** Waits until the initial taint has been removed from every node. */
 async function waitForReadyNodes(api: ApiClient, nodes: readonly RealNode[]): Promise<void> {
   for (const deadline = Date.now() + BOOT_TIMEOUT_MILLIS; Date.now() < deadline; await sleep(500)) {
@@ -73,6 +85,8 @@ export async function withRealNodes<T>(nodeCount: number, run: (side: TimedSide)
     nodes: { address: CONTROL_PLANE_ADDRESS, count: nodeCount, features: NODE_FEATURES },
   })
   const { api } = controlPlane
+  const kubeconfig = join(tmpdir(), 'admin.kubeconfig')
+  writeFileSync(kubeconfig, controlPlane.buildKubeconfig('admin'))
   const log = new AuditLog(controlPlane.auditLog)
   const nodes = nodeNumbers.map((number) => new RealNode(tmpdir(), number, nodeNumbers, controlPlane))
   const getNode = (name: string): RealNode => {
@@ -88,6 +102,8 @@ export async function withRealNodes<T>(nodeCount: number, run: (side: TimedSide)
     advance: (seconds) => sleep(seconds * 1_000),
     setPower: (name, isOn) => (isOn ? getNode(name).powerOn() : getNode(name).powerOff()),
     setKubelet: async (name, isOn) => getNode(name).setKubelet(isOn),
+    setNetwork: async (name, partition, isConnected) => getNode(name).setNetwork(partition, isConnected),
+    kubectl: (line) => runKubectl(kubeconfig, line),
     startRequests: (service) => startRequests(api, service),
     takeWrites: async () => log.take(),
   })

@@ -142,9 +142,11 @@ const listWorkflowFiles = (folder: string): readonly string[] =>
     .filter((file) => file.endsWith('.yaml') && file !== RESOURCES_FILE)
     .sort()
 
+export const readResources = (): Resources => readYaml(RESOURCES_FILE)
+
 /** Reads the control plane workflows. */
 export const readLibrary = (): WorkflowLibrary => ({
-  resources: readYaml(RESOURCES_FILE),
+  resources: readResources(),
   workflows: listWorkflowFiles('.').flatMap(readYaml),
 })
 
@@ -153,7 +155,7 @@ export const readNodeLibraries = (): ReadonlyMap<string, WorkflowLibrary> =>
   new Map(
     listWorkflowFiles('nodes').map((file) => [
       basename(file, '.yaml'),
-      { resources: readYaml(RESOURCES_FILE), workflows: readYaml(join('nodes', file)) },
+      { resources: readResources(), workflows: readYaml(join('nodes', file)) },
     ]),
   )
 
