@@ -332,7 +332,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/entrypoints/test-kit/',
-    imports: [USER_FILES],
+    imports: [USER_FILES, 'src/cluster/api/edit-distance.ts'],
     types: [PROTOCOL, ...featureSharedFolders],
     packages: [
       'node:async_hooks',
@@ -341,6 +341,7 @@ export const layers: readonly Layer[] = [
       'node:fs',
       'node:path',
       'node:readline',
+      'node:stream',
       'node:url',
       '@playwright/test',
       'kubernetes-types',

@@ -5,7 +5,6 @@ import { pipeline } from 'node:stream/promises'
 import * as z from 'zod'
 import type { RemoteResponse } from '../../session/attached/attached-history.ts'
 import type { SessionCommand } from '../../session/commands/commands.ts'
-import { findRetainedStart } from '../../session/history/retained-events.ts'
 import { hasProtoMember } from '../../session/input/basic-schemas.ts'
 import { CommandError } from '../../session/input/command-error.ts'
 import { LIMITS } from '../../session/input/limits.ts'
@@ -166,8 +165,8 @@ function parseSince(text: string | null): number {
 
 /**
  * Streams the trace of a served cluster, one JSON object per line, as fast as the client reads it.
- * Sends the events that are still in memory and have a `seq` above `since`. Rejects if the client
- * disconnects.
+ * Sends all events with a `seq` above `since`, replaying those that are no longer in memory. Rejects if the
+ * client disconnects.
  */
 async function sendTrace(session: Session, since: number, response: ServerResponse): Promise<void> {
   response.writeHead(200, { 'content-type': 'application/x-ndjson' })
@@ -176,7 +175,7 @@ async function sendTrace(session: Session, since: number, response: ServerRespon
 
 function* generateLines({ branch, length }: Session, since: number): Generator<string, void> {
   const { recording } = branch
-  for (let index = findRetainedStart(recording, length); index < length; index++) {
+  for (let index = recording.segmentOf(since)?.before.length ?? 0; index < length; index++) {
     const event = recording.event(index)
     if (event !== undefined && event.seq > since) yield `${JSON.stringify(toExportedEvent(event))}\n`
   }

@@ -18,9 +18,15 @@ import type { RequestCounts } from '../../session/protocol/page-api.ts'
 import type { ClusterView } from '../../session/readers/diagnosis/cluster-view.ts'
 import { clusterAt } from '../../session/readers/diagnosis/cluster-view.ts'
 import { diagnose } from '../../session/readers/diagnosis/diagnose.ts'
-import { getReadiness, listPendingWork, REPLICATED_KINDS } from '../../session/readers/diagnosis/health.ts'
+import {
+  getReadiness,
+  listPendingWork,
+  listStalePods,
+  REPLICATED_KINDS,
+} from '../../session/readers/diagnosis/health.ts'
 import { RequestCounter } from '../../session/readers/exports/request-counter.ts'
 import { getObject, listObjects } from '../../session/readers/exports/stored-objects.ts'
+import { log } from '../../session/readers/log/index.ts'
 import { resolvePlaceholdersOrThrow } from '../../session/scenarios/placeholders.ts'
 import type { SessionBackend } from '../backend/session-backend.ts'
 import type { ServerClock } from './clock.ts'
@@ -156,6 +162,18 @@ function queryObjects(cluster: Cluster, route: string, query: URLSearchParams): 
   )
 }
 
+const nextChangeRequestSchema = z.strictObject({ within: boundedString(32) })
+
+/** Advances the clock until a Pod changes, so that a matcher sees even a state that lasts for a millisecond. */
+async function advanceToNextChange({ cluster, clock }: TestApiContext, body: unknown) {
+  const { within } = parseBody('next-change', nextChangeRequestSchema, body)
+  const { diagram, recording } = cluster.session.branch
+  const { pods } = diagram.at(recording.length)
+  const timeoutMicros = parseDurationArgument('next-change: within', within)
+  await clock.advance(timeoutMicros, () => diagram.at(recording.length).pods !== pods)
+  return clock.state
+}
+
 const rehearsalRequestSchema = z.strictObject({
   only: z
     .array(z.enum(REHEARSAL_KINDS))
@@ -214,11 +232,16 @@ export async function handleTestRoute(
       return {
         seconds: (cluster.now - cluster.session.start) / SECOND,
         problems: diagnose(getCurrentView(cluster)),
-        unfinished: listPendingWork(getCurrentView(cluster)),
+        unfinished: [listPendingWork, listStalePods].flatMap((list) => list(getCurrentView(cluster))),
         losses: [...cluster.requestCounters.values()].flatMap(({ failureSummaries }) => failureSummaries),
       }
-    case 'GET /log':
-      return { start: cluster.session.start, entries: backend.call('log', []) }
+    case 'POST /next-change':
+      return advanceToNextChange(context, await readJson())
+    case 'GET /log': {
+      // A failure report must not wait for the replay of a large cluster.
+      const isComplete = !query.has('quick') || cluster.session.branch.world.scale.logsAllEvents
+      return { start: cluster.session.start, isComplete, entries: log(cluster.session, isComplete) }
+    }
     case 'GET /forecast':
       return backend.call('forecast', [])
     case 'GET /link':

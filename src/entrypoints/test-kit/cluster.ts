@@ -35,6 +35,14 @@ export interface Within {
   within?: string
 }
 
+export interface MatcherOptions extends Within {
+  /**
+   * How long the condition must hold without interruption. The period starts now or, if `within` is given, as
+   * soon as the condition is met.
+   */
+  for?: string
+}
+
 export interface InNamespace {
   /** Default: `default`. */
   namespace?: string
@@ -157,12 +165,15 @@ export interface Cluster {
    * Returns the current problems, each with its symptom and causes. The list is empty for a healthy cluster.
    */
   diagnose(): Promise<Problem[]>
-  /** Returns the cluster's activity log, oldest entry first. */
+  /** Returns the cluster's complete activity log, oldest entry first. */
   log(): Promise<LogEntry[]>
   /** Explains in prose why an object is in its current state. */
   explain(object: NamedObject): Promise<string>
-  /** Returns all trace events that are still retained. */
-  trace(): Promise<Record<string, unknown>[]>
+  /**
+   * Returns all trace events with a `seq` above `since` (default: 0). Events that are no longer in memory are
+   * replayed, which takes about as long as simulating them did.
+   */
+  trace(options?: { since?: number }): Promise<Record<string, unknown>[]>
   /** Returns a hash of the history. Equal digests mean equal histories. */
   digest(): Promise<string>
   /**

@@ -5,6 +5,7 @@ import type { LogEntry } from '../../session/protocol/log-view.ts'
 import type { Cluster, CommandResult, InNamespace, KubectlOptions } from './cluster.ts'
 import { readReferencedFiles, resolveManifests } from './manifest-files.ts'
 import type { ObjectOf } from './objects.ts'
+import { checkOptions, withCheckedOptions } from './options.ts'
 import { buildFailureReport } from './report.ts'
 import type { ServerProcess } from './server-process.ts'
 import { ControlApiError } from './server-process.ts'
@@ -26,6 +27,11 @@ export interface ClusterInternals {
   call<Result>(title: string, run: () => Promise<Result>): Promise<Result>
   /** Like `until`, but returns null on timeout. */
   waitFor(predicate: () => unknown, within?: string): Promise<number | null>
+  /**
+   * Checks the predicate every second and after each change to a Pod. Returns the seconds until it was false, or
+   * null if it held for the whole duration.
+   */
+  waitWhile(predicate: () => unknown, duration: string): Promise<number | null>
 }
 
 /** A global symbol, because a test runner may load the kit both as CommonJS and as a module. */
@@ -38,12 +44,12 @@ const MAX_TITLE_LENGTH = 100
 /** Commands that wait print repetitive output, so an error message includes only the last lines. */
 const MAX_OUTPUT_LINES = 10
 
-function parseDurationMicros(duration: string): number {
+function parseDurationMicros(option: string, duration: string): number {
   const parts = [...String(duration).matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)]
   const isFullyParsed = parts.length > 0 && parts.map(([part]) => part).join('') === duration
   if (isFullyParsed)
     return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNITS[unit] ?? 0), 0)
-  throw new Error(`within: expected a duration such as '40s', but got ${JSON.stringify(duration)}`)
+  throw new Error(`${option}: expected a duration such as '40s', but got ${JSON.stringify(duration)}`)
 }
 
 /**
@@ -54,6 +60,16 @@ export function buildObjectQuery(name: string, { namespace = 'default' }: InName
   if (type !== undefined && objectName !== undefined)
     return new URLSearchParams({ type, name: objectName, namespace })
   throw new Error(`expected a type and a name, such as 'deployment/web', but got ${JSON.stringify(name)}`)
+}
+
+/** A missing object counts as false. */
+async function evaluate(predicate: () => unknown): Promise<unknown> {
+  try {
+    return await predicate()
+  } catch (error) {
+    if (error instanceof ControlApiError && ['NotFound', 'NoSuchName'].includes(error.code)) return false
+    throw error
+  }
 }
 
 const KIT_STACK_FRAME = /entrypoints[\\/]test-kit[\\/](?!.*\.test\.)/
@@ -86,24 +102,26 @@ function createInternals(server: ServerProcess, wrapCall: CallWrapper): ClusterI
       })
     },
     async waitFor(predicate, within = DEFAULT_WITHIN) {
-      const timeout = parseDurationMicros(within)
-      const evaluatePredicate = async (): Promise<unknown> => {
-        try {
-          return await predicate()
-        } catch (error) {
-          if (error instanceof ControlApiError && ['NotFound', 'NoSuchName'].includes(error.code))
-            return false
-          throw error
-        }
-      }
+      const timeout = parseDurationMicros('within', within)
       const start = await readClock()
       let now = start
-      while (!(await evaluatePredicate())) {
+      while (!(await evaluate(predicate))) {
         if (now - start >= timeout) return null
         now = await advanceClock(Math.min(SECOND, start + timeout - now))
       }
       const elapsedMillis = Math.round(((await readClock()) - start) / 1_000)
       return elapsedMillis / 1_000
+    },
+    async waitWhile(predicate, duration) {
+      const durationMicros = parseDurationMicros('for', duration)
+      const start = await readClock()
+      let now = start
+      while (await evaluate(predicate)) {
+        if (now - start >= durationMicros) return null
+        const within = `${Math.min(SECOND, start + durationMicros - now)}us`
+        now = (await server.json<{ now: number }>('POST /next-change', { within })).now
+      }
+      return Math.round((now - start) / 1_000) / 1_000
     },
   }
 }
@@ -170,10 +188,14 @@ export function connect(server: ServerProcess, wrapCall: CallWrapper = (_call, r
         }
       }),
     fault: (fault) =>
-      call(
-        `fault ${fault.fault} ${fault.target}`,
-        async () => (await json<{ id: string }>('POST /faults', fault)).id,
-      ),
+      call(`fault ${fault.fault} ${fault.target}`, async () => {
+        const { catalogue } = await json<{ catalogue: { name: string; parameters: object }[] }>('GET /faults')
+        const parameters = catalogue.find(({ name }) => name === fault.fault)?.parameters
+        // The cluster explains an unknown fault.
+        if (parameters !== undefined)
+          checkOptions('fault', fault, ['fault', 'target', 'for', ...Object.keys(parameters)])
+        return (await json<{ id: string }>('POST /faults', fault)).id
+      }),
     heal: (id) =>
       call(`heal ${id}`, async () => void (await json(`DELETE /faults/${encodeURIComponent(id)}`))),
     addNode: () => call('add a node', async () => (await json<{ name: string }>('POST /nodes')).name),
@@ -185,16 +207,10 @@ export function connect(server: ServerProcess, wrapCall: CallWrapper = (_call, r
       call(`explain ${kind} ${name}`, async () =>
         (await text(`GET /explain?${new URLSearchParams({ kind, namespace, name })}`)).trim(),
       ),
-    trace: () =>
-      call('trace', async () =>
-        (await text('GET /trace'))
-          .trim()
-          .split('\n')
-          .map((line) => JSON.parse(line)),
-      ),
+    trace: ({ since = 0 } = {}) => call('trace', () => server.jsonLines(`GET /trace?since=${since}`)),
     digest: () => call('digest', async () => (await json<{ digest: string }>('GET /digest')).digest),
     link: () => call('link', async () => (await json<{ link: string }>('GET /link')).link),
     history: () => call('history', () => text('GET /session')),
   }
-  return Object.defineProperty(cluster, INTERNALS, { value: internals })
+  return Object.defineProperty(withCheckedOptions(cluster), INTERNALS, { value: internals })
 }

@@ -1,16 +1,18 @@
 // Matchers that advance simulated time until they pass. They work with `expect.extend` in Playwright, Vitest
 // and Jest.
 
-import type { InNamespace, Within } from './cluster.ts'
+import type { InNamespace, MatcherOptions } from './cluster.ts'
 import type { ClusterInternals } from './connect.ts'
 import { buildObjectQuery, DEFAULT_WITHIN, INTERNALS } from './connect.ts'
+import { checkOptions } from './options.ts'
 import type { Health } from './report.ts'
 import { buildFailureReport } from './report.ts'
+import type { ServerProcess } from './server-process.ts'
 
 /** To type the matchers in Vitest or Jest, make their `Matchers` interface extend this one. */
 export interface ClusterMatchers<Result = Promise<void>> {
-  toBeHealthy(options?: Within): Result
-  toHaveReady(name: string, count: number, options?: Within & InNamespace): Result
+  toBeHealthy(options?: MatcherOptions): Result
+  toHaveReady(name: string, count: number, options?: MatcherOptions & InNamespace): Result
 }
 
 export interface MatcherContext {
@@ -22,85 +24,104 @@ export interface MatcherResult {
   message(): string
 }
 
-interface Check {
-  readonly title: string
-  readonly within: string | undefined
-  /** Returns true if the condition is currently met. */
-  isSatisfied(internals: ClusterInternals): Promise<boolean>
-  /** Describes the last observed state, for the failure message. */
-  describeActual(): string
+interface Observation {
+  /** Null if the status is out of date, in which case neither the matcher nor its negation passes. */
+  readonly isMet: boolean | null
+  /** The condition during the period `for`. */
+  readonly isMaintained: boolean
+  /** Describes the state, for the failure message. */
+  readonly actual: string
 }
 
 async function pollMatcher(
   { isNot = false }: MatcherContext,
   cluster: unknown,
-  check: Check,
+  title: string,
+  options: MatcherOptions,
+  observe: (server: ServerProcess) => Promise<Observation>,
 ): Promise<MatcherResult> {
   const internals = (cluster as { readonly [INTERNALS]?: ClusterInternals } | null)?.[INTERNALS]
-  if (internals === undefined) throw new Error(`${check.title}: pass the cluster to expect()`)
-  const { title, within = DEFAULT_WITHIN } = check
+  if (internals === undefined) throw new Error(`${title}: pass the cluster to expect()`)
+  const { server, call, waitFor, waitWhile } = internals
   const assertion = `expect(cluster).${isNot ? 'not.' : ''}${title}`
+  let actual = ''
+  const createPredicate = (condition: 'isMet' | 'isMaintained') => async (): Promise<boolean> => {
+    const observation = await observe(server).catch((error: Error) => {
+      // If the object is missing, the wait goes on.
+      actual = error.message
+      throw error
+    })
+    actual = observation.actual
+    return observation[condition] === !isNot
+  }
+  /** Returns the time after which the matcher failed, or null if it passed. */
+  async function findFailureTime(): Promise<string | null> {
+    // By default, `for` doesn't wait first. Otherwise it would skip an outage and pass after the recovery.
+    const within = options.within ?? (options.for === undefined ? DEFAULT_WITHIN : undefined)
+    if (within !== undefined && (await waitFor(createPredicate('isMet'), within)) === null) return within
+    if (options.for === undefined) return null
+    const seconds = await waitWhile(createPredicate('isMaintained'), options.for)
+    return seconds === null ? null : `${seconds}s of ${options.for}`
+  }
   // The title is empty because the test runner already reports the assertion as a step.
-  return internals.call('', async () => {
-    const seconds = await internals.waitFor(
-      async () => (await check.isSatisfied(internals)) !== isNot,
-      within,
-    )
+  return call('', async () => {
+    const time = await findFailureTime()
     // Under `.not`, the test runner inverts `pass`.
-    if (seconds !== null) return { pass: !isNot, message: () => assertion }
-    const report = await buildFailureReport(internals.server)
-    return {
-      pass: isNot,
-      message: () => `${assertion} failed: after ${within}, ${check.describeActual()}.\n\n${report}`,
-    }
+    if (time === null) return { pass: !isNot, message: () => assertion }
+    const report = await buildFailureReport(server)
+    return { pass: isNot, message: () => `${assertion} failed: after ${time}, ${actual}.\n\n${report}` }
   })
 }
 
 export const matchers = {
   /**
-   * Passes when every workload is rolled out, every Pod is ready or has terminated, and the diagnosis finds
-   * no problems other than those marked `isUnknown`.
+   * Passes when every workload is rolled out, every Pod is ready or has terminated, no Pod's status is stale, and
+   * the diagnosis finds no problems other than those marked `isUnknown`.
    */
-  toBeHealthy(this: MatcherContext, cluster: unknown, { within }: Within = {}): Promise<MatcherResult> {
-    let isHealthy = false
-    return pollMatcher(this, cluster, {
-      title: 'toBeHealthy()',
-      within,
-      async isSatisfied({ server }) {
-        const { problems, unfinished } = await server.json<Health>('GET /health')
-        isHealthy = problems.every(({ isUnknown }) => isUnknown) && unfinished.length === 0
-        return isHealthy
-      },
-      describeActual: () => `the cluster is ${isHealthy ? 'still' : 'not'} healthy`,
+  async toBeHealthy(
+    this: MatcherContext,
+    cluster: unknown,
+    options: MatcherOptions = {},
+  ): Promise<MatcherResult> {
+    checkOptions('toBeHealthy', options, ['within', 'for'])
+    return pollMatcher(this, cluster, 'toBeHealthy()', options, async (server) => {
+      const { problems, unfinished } = await server.json<Health>('GET /health')
+      const isMet = problems.every(({ isUnknown }) => isUnknown) && unfinished.length === 0
+      return { isMet, isMaintained: isMet, actual: `the cluster is ${isMet ? '' : 'not '}healthy` }
     })
   },
 
   /**
-   * Passes when exactly `count` Pods of a workload such as `deployment/web` are ready, both in its status and
-   * on the nodes. It therefore does not pass while the status still counts a Pod on a failed node.
+   * Passes when exactly `count` Pods of a workload such as `deployment/web` are ready, both in its current status
+   * and on the nodes. A Pod on a failed or partitioned node doesn't count. During the period `for`, there may be
+   * more ready Pods, as in a rollout, unless `count` is 0.
    */
-  toHaveReady(
+  async toHaveReady(
     this: MatcherContext,
     cluster: unknown,
     name: string,
     count: number,
-    options: Within & InNamespace = {},
+    options: MatcherOptions & InNamespace = {},
   ): Promise<MatcherResult> {
-    if (!Number.isInteger(count))
+    if (!Number.isInteger(count) || count < 0)
       throw new Error(`toHaveReady: specify the number of Pods, as in toHaveReady('${name}', 3)`)
-    let actual = ''
-    return pollMatcher(this, cluster, {
-      title: `toHaveReady('${name}', ${count})`,
-      within: options.within,
-      async isSatisfied({ server }) {
-        // This message remains if the request throws NotFound, which `waitFor` treats as an unmet condition.
-        actual = `there is no ${name}`
-        const route = `GET /readiness?${buildObjectQuery(name, options)}`
-        const { recorded, running } = await server.json<{ recorded: number; running: number }>(route)
-        actual = `its status reports ${recorded} ready${running === recorded ? '' : `, with ${running} actually running`}`
-        return recorded === count && running === count
-      },
-      describeActual: () => actual,
+    checkOptions('toHaveReady', options, ['within', 'for', 'namespace'])
+    return pollMatcher(this, cluster, `toHaveReady('${name}', ${count})`, options, async (server) => {
+      type Readiness = { recorded: number; running: number; isObserved: boolean }
+      const route = `GET /readiness?${buildObjectQuery(name, options)}`
+      const { recorded, running, isObserved } = await server.json<Readiness>(route)
+      const clauses = [
+        `its status reports ${recorded} ready`,
+        ...(running === recorded
+          ? []
+          : [`with ${running} actually running on a node that reports to the API`]),
+        ...(isObserved ? [] : ['but its controller has not seen its last change']),
+      ]
+      return {
+        isMet: isObserved ? recorded === count && running === count : null,
+        isMaintained: count === 0 || this.isNot ? running === count : running >= count,
+        actual: clauses.join(', '),
+      }
     })
   },
 }

@@ -57,12 +57,15 @@ function formatLogTail(entries: readonly LogEntry[], start: number): readonly st
 }
 
 const fetchLog = (server: ServerProcess) =>
-  server.json<{ start: number; entries: readonly LogEntry[] }>('GET /log')
+  server.json<{ start: number; isComplete: boolean; entries: readonly LogEntry[] }>('GET /log?quick')
 
-/** Returns the full log, one entry per line. */
+/** Returns the log, one entry per line. */
 export async function fetchLogText(server: ServerProcess): Promise<string> {
-  const { start, entries } = await fetchLog(server)
-  return entries.map((entry) => `${formatEntry(entry, start)}\n`).join('')
+  const { start, isComplete, entries } = await fetchLog(server)
+  const notice = isComplete
+    ? ''
+    : 'This cluster is large, so only actions are listed. cluster.log() has all entries.\n'
+  return notice + entries.map((entry) => `${formatEntry(entry, start)}\n`).join('')
 }
 
 const formatSection = (title: string, lines: readonly string[]): readonly string[] =>
@@ -73,7 +76,7 @@ const formatSection = (title: string, lines: readonly string[]): readonly string
  */
 export async function buildFailureReport(server: ServerProcess): Promise<string> {
   const { seconds, problems, unfinished, losses } = await server.json<Health>('GET /health')
-  const { start, entries } = await fetchLog(server)
+  const { start, isComplete, entries } = await fetchLog(server)
   // If a test fails before a problem has surfaced, the forecast (the log entries of the simulated near
   // future) can still reveal it.
   const needsForecast = problems.every(({ isUnknown }) => isUnknown) && unfinished.length > 0
@@ -86,7 +89,7 @@ export async function buildFailureReport(server: ServerProcess): Promise<string>
       'Failed requests:',
       losses.slice(0, MAX_LINES).map(({ at, text }) => `${formatElapsed(at - start)}  ${text}`),
     ),
-    ...formatSection('Latest log entries:', formatLogTail(entries, start)),
+    ...formatSection(isComplete ? 'Latest log entries:' : 'Latest actions:', formatLogTail(entries, start)),
     ...formatSection(
       'Forecast:',
       forecast.slice(0, MAX_LINES).map((entry) => formatEntry(entry, start)),

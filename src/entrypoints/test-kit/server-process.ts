@@ -3,8 +3,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import type { Cluster, ClusterOptions } from './cluster.ts'
+import { CLUSTER_OPTION_NAMES, checkOptions } from './options.ts'
 
 /** This relative path is valid both in the source tree and in the package. */
 const CLI_PATH = fileURLToPath(new URL('../../../scripts/run/vitrine.mjs', import.meta.url))
@@ -28,11 +30,14 @@ export interface ServerProcess extends Pick<Cluster, 'server' | 'kubeconfig' | '
   /** @param route such as `GET /state` */
   text(route: string, body?: object): Promise<string>
   json<Result>(route: string, body?: object): Promise<Result>
+  /** Parses a response with one JSON value per line, which may be longer than the longest string. */
+  jsonLines<Line>(route: string): Promise<Line[]>
 }
 
 const toKebabCase = (name: string): string => name.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)
 
 export async function startServerProcess(options: ClusterOptions): Promise<ServerProcess> {
+  checkOptions('startCluster', options, CLUSTER_OPTION_NAMES)
   const flags = Object.entries(options).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${toKebabCase(name)}`, String(value)],
   )
@@ -65,10 +70,10 @@ export async function startServerProcess(options: ClusterOptions): Promise<Serve
 
 /** @param getStderr returns the server's error output */
 export function createServerClient(
-  addresses: Omit<ServerProcess, 'text' | 'json'>,
+  addresses: Omit<ServerProcess, 'text' | 'json' | 'jsonLines'>,
   getStderr = (): string => '',
 ): ServerProcess {
-  const text = async (route: string, body?: object): Promise<string> => {
+  const request = async (route: string, body?: object): Promise<Response> => {
     const [method = 'GET', path] = route.split(' ')
     const bodyInit = body === undefined ? {} : { body: JSON.stringify(body) }
     const response = await fetch(addresses.control + path, { method, ...bodyInit }).catch(
@@ -76,8 +81,19 @@ export function createServerClient(
         throw new Error(`the cluster has stopped. ${getStderr()}`.trim(), { cause })
       },
     )
-    if (response.ok) return response.text()
+    if (response.ok) return response
     throw new ControlApiError(await response.text())
   }
-  return { ...addresses, text, json: async (route, body) => JSON.parse(await text(route, body)) }
+  const text: ServerProcess['text'] = async (route, body) => (await request(route, body)).text()
+  return {
+    ...addresses,
+    text,
+    json: async (route, body) => JSON.parse(await text(route, body)),
+    async jsonLines(route) {
+      const input = Readable.from((await request(route)).body ?? [])
+      const values = []
+      for await (const line of createInterface({ input })) values.push(JSON.parse(line))
+      return values
+    },
+  }
 }

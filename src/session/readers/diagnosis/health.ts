@@ -3,6 +3,10 @@
 
 import type { KubeObject } from '../../../cluster/api/objects.ts'
 import type { PodView } from '../../projections/diagram-state.ts'
+import { affectsLink } from '../../projections/link-faults.ts'
+import { isOperational } from '../../projections/outage.ts'
+import { listReplicas } from '../walkthroughs/blockers.ts'
+import { APISERVER } from '../walkthroughs/plan.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { diagnose } from './diagnose.ts'
 import { listStoredObjects } from './inventory.ts'
@@ -29,6 +33,9 @@ export const REPLICATED_KINDS: readonly string[] = [
   'ReplicationController',
 ]
 
+/** These faults may silence a running kubelet, so it counts as reporting only after its next heartbeat. */
+const SILENCING_FAULTS: readonly string[] = ['packet-loss', 'certificate-expired']
+
 export const subjectOf = ({ kind, metadata: { namespace, name } }: KubeObject): string =>
   [kind, ...(namespace === undefined ? [] : [namespace]), name].join('/')
 
@@ -49,21 +56,47 @@ export interface Readiness {
   /** The number of ready Pods according to the object's status. */
   readonly recorded: number
   /**
-   * The number of ready Pods that are actually running. The API keeps reporting Ready for about a minute
-   * after a node fails.
+   * The number of ready Pods that are actually running on a node that still reports them. The API keeps
+   * reporting Ready for about a minute after a node fails or is cut off.
    */
   readonly running: number
+  /** False if the status was written before the latest change to the spec. */
+  readonly isObserved: boolean
 }
+
+/** True if a node's kubelet keeps the status of its Pods current. */
+function isReporting({ diagram }: ClusterView, node: string): boolean {
+  const kubelet = diagram.processes.get(`${node}/kubelet`)
+  if (kubelet === undefined || !isOperational(kubelet)) return false
+  const renewedAt = diagram.nodes.get(node)?.renewedAt ?? 0
+  const findHost = (id: string) => diagram.processes.get(id)?.host
+  return !diagram.faults.values().some((fault) => {
+    const cutsOffKubelet = listReplicas(APISERVER, diagram).every(({ id }) =>
+      affectsLink(fault, kubelet.id, id, findHost),
+    )
+    if (fault.fault === 'partition') return cutsOffKubelet
+    const affectsKubelet = cutsOffKubelet || fault.target === node || fault.target === kubelet.id
+    return SILENCING_FAULTS.includes(fault.fault) && affectsKubelet && renewedAt <= fault.since
+  })
+}
+
+function isConfirmedRunning(cluster: ClusterView, { node, owner, state }: PodView): boolean {
+  // A mirror Pod has no containers of its own.
+  const isMirrorPod = owner?.startsWith('Node/') === true
+  return (isMirrorPod || (state.runtime === 'running' && !state.isStale)) && isReporting(cluster, node ?? '')
+}
+
+const isObserved = ({ metadata, status }: Workload): boolean =>
+  (status?.observedGeneration ?? 0) >= (metadata.generation ?? 0)
 
 /** @param object a Pod, or an object of one of the `REPLICATED_KINDS` */
 export function getReadiness(cluster: ClusterView, object: KubeObject): Readiness {
   const { status } = object as Workload
   const ready = listPods(cluster, object).filter((pod) => pod.ready && !pod.deleting)
-  const isRunning = ({ node, containers }: PodView): boolean =>
-    cluster.diagram.hosts.get(node ?? '')?.up === true && containers.some(({ state }) => state === 'running')
   return {
     recorded: object.kind === 'Pod' ? ready.length : (status?.readyReplicas ?? status?.numberReady ?? 0),
-    running: ready.filter(isRunning).length,
+    running: ready.filter((pod) => isConfirmedRunning(cluster, pod)).length,
+    isObserved: object.kind === 'Pod' || isObserved(object),
   }
 }
 
@@ -72,9 +105,8 @@ export function getReadiness(cluster: ClusterView, object: KubeObject): Readines
  * Old Pods are accepted if the update is paused, partitioned or `OnDelete`.
  */
 export function describeIncompleteRollout(workload: Workload): string | undefined {
-  const { kind, metadata, spec = {}, status = {} } = workload
-  if ((status.observedGeneration ?? 0) < (metadata.generation ?? 0))
-    return 'its controller has not seen its last change'
+  const { kind, spec = {}, status = {} } = workload
+  if (!isObserved(workload)) return 'its controller has not seen its last change'
   const desired = spec.replicas ?? status.desiredNumberScheduled ?? 0
   const ready = status.readyReplicas ?? status.numberReady ?? 0
   if (ready !== desired) return `${ready} of ${desired} Pods are ready`
@@ -104,6 +136,13 @@ export function listPendingWork(cluster: ClusterView): readonly string[] {
     .map(({ namespace, name, status }) => `Pod/${namespace}/${name}: not ready (${status})`)
   return [...workloads, ...pods]
 }
+
+/** Returns a message for each Pod that the API reports as ready, although nothing confirms it. */
+export const listStalePods = (cluster: ClusterView): readonly string[] =>
+  cluster.diagram.pods
+    .values()
+    .filter((pod) => pod.existsInApi && pod.ready && !pod.deleting && !isConfirmedRunning(cluster, pod))
+    .map(({ namespace, name }) => `Pod/${namespace}/${name}: its Ready status is stale`)
 
 export const isHealthy = (cluster: ClusterView): boolean =>
   listPendingWork(cluster).length === 0 && diagnose(cluster).every(({ isUnknown }) => isUnknown)

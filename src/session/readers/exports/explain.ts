@@ -75,7 +75,8 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
 function describeHistory(session: Session, key: string): readonly string[] {
   const lookup = createBoundedLookup(session.branch)
   const { resource } = parseRegistryKey(key)
-  const lines = listWrites(session, key).flatMap((write) => {
+  const writes = listWrites(session, key)
+  const lines = writes.flatMap((write) => {
     const after = write.op === 'put' ? write.object : null
     const change = describeChange(resource, after, write.previous)
     if (change.weight === 'count') return []
@@ -86,7 +87,8 @@ function describeHistory(session: Session, key: string): readonly string[] {
       `  ${formatTimeOfDay(write.at)} ${description}, by ${writer ?? 'an earlier request'}${reason === '' ? '' : `: ${reason}`}`,
     ]
   })
-  return lines.slice(-MAX_WRITES)
+  const isComplete = lines.length <= MAX_WRITES && writes[0]?.previous == null
+  return [...(isComplete ? [] : ['  (earlier changes are omitted)']), ...lines.slice(-MAX_WRITES)]
 }
 
 /** Describes the controller observation that led to this write. Returns an empty string if there is none. */

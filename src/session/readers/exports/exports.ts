@@ -49,7 +49,8 @@ function exportChromeTrace(session: Session): string {
     return threads.size
   }
   const traceEvents: object[] = []
-  for (let index = findRetainedStart(recording, session.length); index < session.length; index++) {
+  const from = findRetainedStart(recording, session.length)
+  for (let index = from; index < session.length; index++) {
     const event = recording.event(index)
     const row = rowAt(recording, index, milestoneNames)
     if (event === undefined || row === undefined || row.level === 'noise') continue
@@ -93,7 +94,7 @@ function exportChromeTrace(session: Session): string {
   }
   for (const [process, tid] of threads)
     traceEvents.push({ ph: 'M', pid: 1, tid, name: 'thread_name', args: { name: process } })
-  return JSON.stringify({ traceEvents, displayTimeUnit: 'ms' })
+  return JSON.stringify({ traceEvents, displayTimeUnit: 'ms', otherData: { droppedEvents: from } })
 }
 
 /** A sequence diagram with more messages than this is unreadable. */
@@ -115,6 +116,9 @@ function exportMermaid(session: Session): string {
     const text = `${row.label} ${row.detail}`.trim().replaceAll(/[;#:]/g, ' ')
     lines.push(`  ${toParticipantId(row.from)}->>${toParticipantId(row.to)}: ${text}`)
   }
+  if (lines.length > MAX_MERMAID_MESSAGES)
+    lines.push(`  %% Only the first ${MAX_MERMAID_MESSAGES} messages are listed.`)
+  if (from > 0) lines.splice(1, 0, `  %% The first ${from} events are no longer in memory.`)
   return `${lines.join('\n')}\n`
 }
 

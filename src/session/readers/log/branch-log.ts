@@ -14,6 +14,8 @@ import { LogWriter } from './log-writer.ts'
 
 class BranchLog {
   readonly branch: Branch
+  /** False if the log has only the actions. */
+  private readonly logsAllEvents: boolean
   private readonly writer: LogWriter
   /** The index of the first event at or after the session's start time. */
   private readonly startIndex: number
@@ -22,8 +24,9 @@ class BranchLog {
   /** The number of commands read so far. Used only for large clusters. */
   private commandsRead: number
 
-  constructor({ branch, start }: Session, previousLog: BranchLog | undefined) {
+  constructor({ branch, start }: Session, previousLog: BranchLog | undefined, logsAllEvents: boolean) {
     this.branch = branch
+    this.logsAllEvents = logsAllEvents
     this.startIndex = previousLog?.startIndex ?? branch.lengthAt(start - 1)
     const { segments } = branch.recording
     // Branches share their segments up to the fork, so the first segment that differs starts there.
@@ -31,7 +34,6 @@ class BranchLog {
       (segment, index) => segment !== previousLog?.branch.recording.segments[index],
     )?.before
     const commandsBefore = (time: number): number => branch.commands.filter(({ at }) => at < time).length
-    const { logsAllEvents } = branch.world.scale
     if (previousLog === undefined || fork === undefined || fork.length <= this.startIndex) {
       this.length = this.startIndex
       this.commandsRead = commandsBefore(start)
@@ -51,7 +53,7 @@ class BranchLog {
 
   /** Returns the entries up to `at`, which must already have been simulated. */
   upTo(at: number): readonly Entry[] {
-    if (this.branch.world.scale.logsAllEvents) this.readEvents(at)
+    if (this.logsAllEvents) this.readEvents(at)
     else this.readCommands(at)
     const { entries } = this.writer
     return entries.slice(0, entries.findLastIndex((entry) => entry.at <= at) + 1)
@@ -105,16 +107,25 @@ function buildInitialEntries(branch: Branch, length: number, at: number): Entry[
   return [...entries, ...nodes.sort((a, b) => a.seq - b.seq)]
 }
 
-// cache: the log of each session's most recently queried branch.
-const logs = new WeakMap<Session, BranchLog>()
+// cache: the complete log of each session's most recently queried branch.
+const completeLogs = new WeakMap<Session, BranchLog>()
+// cache: the same for the log of actions.
+const actionLogs = new WeakMap<Session, BranchLog>()
 
 /**
  * Returns the entries of the session's branch up to `at`, oldest first. That time must already have been
  * simulated.
+ * @param isComplete false to list only the actions, which is the default for a large cluster
  */
-export function entriesUpTo(session: Session, at: number): readonly Entry[] {
+export function entriesUpTo(
+  session: Session,
+  at: number,
+  isComplete = session.branch.world.scale.logsAllEvents,
+): readonly Entry[] {
+  const logs = isComplete ? completeLogs : actionLogs
   const previousLog = logs.get(session)
-  const log = previousLog?.branch === session.branch ? previousLog : new BranchLog(session, previousLog)
+  const log =
+    previousLog?.branch === session.branch ? previousLog : new BranchLog(session, previousLog, isComplete)
   logs.set(session, log)
   return log.upTo(at)
 }

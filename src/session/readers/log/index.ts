@@ -51,8 +51,9 @@ function getOrCreateForecast(session: Session): CachedForecast {
 const chooseForecast = ({ forecast, fallback }: CachedForecast, cursor: number): Forecast =>
   fallback === null || forecast.isComplete(cursor) || forecast.until >= fallback.until ? forecast : fallback
 
-export const log = (session: Session): readonly LogEntry[] =>
-  entriesUpTo(session, session.cursor).map((entry) => toLogEntry(entry, 'past'))
+/** Lists the entries up to the cursor. For a large cluster, a complete log may require replaying its history. */
+export const log = (session: Session, isComplete = true): readonly LogEntry[] =>
+  entriesUpTo(session, session.cursor, isComplete).map((entry) => toLogEntry(entry, 'past'))
 
 /**
  * Simulates the full next ten minutes and returns their entries. Returns an empty list for a large cluster.
