@@ -480,8 +480,8 @@ recap:
 experiment:
   question: { en: How long should a Pod tolerate an unreachable node?, zh-CN: 节点不可达，Pod 该容忍多久？ }
   description:
-    en: A node reboots and is back in 70 seconds. Later, a node fails permanently. At first, the cluster can’t tell the difference.
-    zh-CN: 一个节点重启，70 秒后恢复。后来又有节点彻底宕机。集群起初无法区分这两种情况。
+    en: A node reboots and is back in about a minute. Later, a node fails permanently. At first, the cluster can’t tell the difference.
+    zh-CN: 一个节点重启，约 1 分钟后恢复。后来又有节点彻底宕机。集群起初无法区分这两种情况。
   lesson:
     en: A second replica keeps the shop open, but some requests fail until the failure is detected. That takes about 50 seconds, however short the toleration is.
     zh-CN: 有了第二个副本，小店不用关门，但集群发现故障之前，仍有部分请求失败。发现故障要 50 秒左右，这段时间与容忍时间的长短无关。
@@ -522,7 +522,7 @@ experiment:
     - requests: { service: default/web, perSecond: 1 }
     - wait: 15s
     - { mark: { en: reboot, zh-CN: 重启 }, as: reboot }
-    - fault: { fault: host-down, target: $nodeOf(web-), for: 65s }
+    - fault: { fault: host-down, target: $nodeOf(web-), for: 58s }
     - wait: 105s
     - { mark: { en: power failure, zh-CN: 断电 }, as: cut }
     - fault: { fault: host-down, target: $nodeOf(web-) }
@@ -641,9 +641,9 @@ challenges:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 1 }
 tests:
   tries:
-    - that: replacement takes about a minute even with a toleration of 0 seconds
+    - that: replacement takes about 50 seconds even with a toleration of 0 seconds
       set: { replicas: 2, tolerationSeconds: 0 }
-      measures: { evicted: [1, 2], replaced: [45, 75] }
+      measures: { evicted: [1, 2], replaced: [40, 60] }
     - that: two Pods and half a minute are enough
       set: { replicas: 2, tolerationSeconds: 30 }
       goal: true
