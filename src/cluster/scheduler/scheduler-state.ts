@@ -5,6 +5,7 @@ import type { CowMap } from '../../simulator/collections/cow-map.ts'
 import type { Context } from '../../simulator/process.ts'
 import type { Effect, TaskTable, Token } from '../../simulator/task.ts'
 import { REPLICATION_CONTROLLERS, STATEFUL_SETS } from '../api/groups/apps.ts'
+import { DISRUPTION_BUDGETS } from '../api/groups/policy.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'
 import { NODES, PODS, REPLICA_SETS, SERVICES } from '../api/resources.ts'
@@ -108,4 +109,6 @@ export const informers: readonly InformerSpec[] = [
   { ref: REPLICA_SETS },
   { ref: STATEFUL_SETS },
   { ref: REPLICATION_CONTROLLERS },
+  // Preemption prefers victims whose budget allows a disruption.
+  { ref: DISRUPTION_BUDGETS },
 ]

@@ -22,7 +22,7 @@ export interface Snapshot {
   readonly objects: ObjectLister
 }
 
-/** Reads volumes, claims, StorageClasses, Services and workloads from the informer caches. */
+/** Reads volumes, claims, StorageClasses, Services, workloads and budgets from the informer caches. */
 export interface ObjectLister {
   get<T extends KubeObject>(ref: ResourceRef<T>, key: string): T | undefined
   list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[]

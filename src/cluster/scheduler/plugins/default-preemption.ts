@@ -1,9 +1,13 @@
 // Makes a Pod schedulable by evicting a minimal set of lower-priority Pods, preferring the least important.
-// Models plugins/defaultpreemption and framework/preemption. Ignores PodDisruptionBudgets.
+// Models plugins/defaultpreemption and framework/preemption. PodDisruptionBudgets are respected where
+// possible, but never prevent preemption.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { findCondition } from '../../api/conditions.ts'
+import type { PodDisruptionBudget } from '../../api/groups/policy.ts'
+import { DISRUPTION_BUDGETS } from '../../api/groups/policy.ts'
 import type { Pod } from '../../api/objects.ts'
+import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { formatFitError } from '../framework/fit-error.ts'
 import type { SchedulableNode } from '../framework/node-info.ts'
 import type { Nomination, Plugin, PostFilterInput } from '../framework/plugin.ts'
@@ -31,19 +35,15 @@ export const defaultPreemption: Plugin = {
       return { status: unschedulable(`preemption: ${cause}`) }
     }
     const nodeStatuses = new Map(resolvableNodes.map((node) => [node, NO_VICTIMS]))
-    let best: Nomination | null = null
+    let best: Candidate | null = null
     for (const node of snapshot.nodes) {
       const pods = potentialVictims.get(node.name)
       if (pods === undefined || !nodeStatuses.has(node.name)) continue
-      const victimsOrRejection = selectVictimsOnNode(node, pods, input)
-      if ('code' in victimsOrRejection) {
-        nodeStatuses.set(node.name, victimsOrRejection)
-        continue
-      }
-      const candidate: Nomination = { node: node.name, victims: victimsOrRejection }
-      if (best === null || isBetterCandidate(candidate, best)) best = candidate
+      const result = selectVictimsOnNode(node, pods, input)
+      if ('code' in result) nodeStatuses.set(node.name, result)
+      else if (best === null || isBetterCandidate(result, best)) best = result
     }
-    if (best !== null) return { status: null, nomination: best }
+    if (best !== null) return { status: null, nomination: { node: best.node, victims: best.victims } }
     const message = formatFitError({
       numAllNodes: snapshot.nodes.length,
       statuses: nodeStatuses,
@@ -52,6 +52,10 @@ export const defaultPreemption: Plugin = {
     })
     return { status: unschedulable(`preemption: ${message}`), nomination: null }
   },
+}
+
+interface Candidate extends Nomination {
+  readonly numPDBViolations: number
 }
 
 type PodsByNode = ReadonlyMap<string, readonly Pod[]>
@@ -85,24 +89,56 @@ const isTerminatingByPreemption = ({ metadata, status }: Pod): boolean =>
   findCondition(status.conditions, 'DisruptionTarget')?.reason === REASON_PREEMPTION
 
 /**
- * Checks that the preemptor fits with all of `pods` removed, then reprieves as many as possible, most
- * important first. Returns the victims, or the status if the preemptor can't fit.
+ * Checks that the preemptor fits with all of `pods` removed, then reprieves as many as possible: first those
+ * that a budget protects, then the others, each in order of importance. Returns a status if it can't fit.
  */
 function selectVictimsOnNode(
   node: SchedulableNode,
   pods: readonly Pod[],
-  { dryRun }: PostFilterInput,
-): readonly Pod[] | Status {
+  { dryRun, snapshot }: PostFilterInput,
+): Candidate | Status {
   let nodeState = pods.reduce((state, pod) => state.withPod(pod, -1), dryRun(node))
   const rejection = nodeState.runFilters()
   if (rejection !== null) return rejection
   const victims: Pod[] = []
-  for (const pod of [...pods].sort(byImportance)) {
+  const sortedPods = pods.toSorted(byImportance)
+  const violatingPods = findPodsWithPDBViolation(sortedPods, snapshot.objects.list(DISRUPTION_BUDGETS))
+  const isViolating = (pod: Pod): boolean => violatingPods.has(pod)
+  for (const pod of sortedPods.toSorted((a, b) => Number(isViolating(b)) - Number(isViolating(a)))) {
     const reprievedState = nodeState.withPod(pod, 1)
     if (reprievedState.runFilters() === null) nodeState = reprievedState
     else victims.push(pod)
   }
-  return victims
+  return {
+    node: node.name,
+    victims: victims.sort(byImportance),
+    numPDBViolations: victims.filter(isViolating).length,
+  }
+}
+
+/** Returns the Pods that exceed a budget if all are evicted in order. Models filterPodsWithPDBViolation. */
+function findPodsWithPDBViolation(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): ReadonlySet<Pod> {
+  return new Set(
+    budgets.flatMap((budget) =>
+      pods.filter((pod) => consumesBudget(pod, budget)).slice(budget.status.disruptionsAllowed),
+    ),
+  )
+}
+
+function consumesBudget({ metadata: pod }: Pod, { metadata, spec, status }: PodDisruptionBudget): boolean {
+  const { matchLabels = {}, matchExpressions = [] } = spec.selector ?? {}
+  // Unlike the Eviction API, the scheduler skips empty selectors and Pods without labels.
+  if (Object.keys(matchLabels).length + matchExpressions.length === 0 || pod.labels === undefined)
+    return false
+  const isAlreadyCounted = Object.hasOwn(status.disruptedPods ?? {}, pod.name)
+  return (
+    metadata.namespace === pod.namespace &&
+    !isAlreadyCounted &&
+    selectorMatches(selectorFromObject(spec.selector), pod.labels)
+  )
 }
 
 /** A Pod that hasn't started counts as the newest, because preempting it loses no work. */
@@ -113,17 +149,19 @@ const byImportance = (a: Pod, b: Pod): number =>
   priorityOf(b) - priorityOf(a) || startTimeOf(a) - startTimeOf(b)
 
 /**
- * Returns true if the first nomination is preferable. The criteria, in order: lower maximum victim priority,
- * lower sum of priorities, fewer victims, and later start time of the most important victim. Victims must be
- * sorted by importance. Models pickOneNodeForPreemption.
+ * Returns true if `candidate` is preferable. The criteria, in order: fewer budget violations, lower maximum
+ * victim priority, lower sum of priorities, fewer victims, and later start time of the most important victim.
+ * Victims must be sorted by importance. Models pickOneNodeForPreemption.
  */
-function isBetterCandidate({ victims: a }: Nomination, { victims: b }: Nomination): boolean {
+function isBetterCandidate(candidate: Candidate, best: Candidate): boolean {
+  const [a, b] = [candidate.victims, best.victims]
   const [topVictimA, topVictimB] = [a[0], b[0]]
   if (topVictimA === undefined || topVictimB === undefined)
     return topVictimA === undefined && topVictimB !== undefined
   const sumPriorities = (pods: readonly Pod[]): number =>
     pods.reduce((total, pod) => total + priorityOf(pod) + PRIORITY_OFFSET, 0)
   const difference =
+    candidate.numPDBViolations - best.numPDBViolations ||
     priorityOf(topVictimA) - priorityOf(topVictimB) ||
     sumPriorities(a) - sumPriorities(b) ||
     a.length - b.length ||
