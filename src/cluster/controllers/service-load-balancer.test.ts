@@ -43,11 +43,11 @@ test('Services get distinct pool addresses while the cache is stale', () => {
   const perform = (effect: SyncEffect | RequestEffect | { readonly effect: 'cluster-profile' }): unknown => {
     if (effect.effect === 'cluster-profile') return { loadBalancers: 'address-pools' }
     if (effect.effect === 'cache-get') return staleCache.get(effect.key)
-    if (effect.effect === 'cache-list') return [...staleCache.values()]
+    if (effect.effect === 'cache-list')
+      return effect.ref.kind === 'Service' ? [...staleCache.values()] : [pool]
     if (effect.effect === 'memory-set') return memory.set(effect.key, effect.value)
     if (effect.effect === 'memory-entries') return [...memory]
     if (effect.effect !== 'request') return undefined
-    if (effect.method === 'GET') return { ok: true, object: { items: [pool] } }
     patches.push(effect.body)
     return { ok: true }
   }

@@ -3,16 +3,15 @@
 // `network/addresses.ts`). Depending on the cluster profile, the IP may instead come from a MetalLB pool or,
 // as in k3s, from a Node. Omits finalizers, load balancer classes and source ranges.
 
-import type { JsonObject } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
 import { ipv4ToNumber, numberToIPv4 } from '../api/formats/ip-formats.ts'
-import type { Service } from '../api/objects.ts'
+import type { KubeObject, Service } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
 import { readClusterProfile } from '../api/profile.ts'
-import { NODES, SERVICES } from '../api/resources.ts'
+import { getInformerName, NODES, resourceRef, SERVICES } from '../api/resources.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
 import { balancerAddress, MAX_BALANCERS } from '../network/addresses.ts'
-import type { Controller, SyncResult } from './shared/controller.ts'
+import type { Change, Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain, memory } from './shared/effects.ts'
 import { nodeInformer, serviceInformer } from './shared/informers.ts'
 
@@ -26,12 +25,32 @@ export const serviceLoadBalancerController: Controller = {
   // Concurrent workers could allocate the same address.
   workers: 1,
   informers: [serviceInformer, nodeInformer],
-  subscribesTo: [SERVICES],
-  onChange({ type, object }, tools) {
-    if (type !== 'delete' && needsUpdate(object as Service)) tools.enqueue(objectKey(object))
-    else tools.memory.delete(objectKey(object))
+  customInformer: (ref) => ({ ref }),
+  onChange(change, tools) {
+    const { ref, type, key, object } = change
+    if (getInformerName(ref) === SERVICES.resource) {
+      if (type !== 'delete' && needsUpdate(object as Service)) tools.enqueue(key)
+      else tools.memory.delete(key)
+    }
+    if (mayProvideAddress(change))
+      for (const service of tools.list(SERVICES).filter(needsUpdate)) tools.enqueue(objectKey(service))
   },
   sync,
+}
+
+/** True if a Service that is waiting for an address may get one after this change. */
+function mayProvideAddress({ ref, type, object, previous = object }: Change): boolean {
+  switch (getInformerName(ref)) {
+    case NODES.resource:
+      return type === 'add'
+    case SERVICES.resource:
+      return (
+        ingressOf(previous as Service).length > 0 &&
+        (type === 'delete' || ingressOf(object as Service).length === 0)
+      )
+    default:
+      return ref.cachedAs === ADDRESS_POOLS.cachedAs
+  }
 }
 
 const wantsLoadBalancer = ({ spec }: Service): boolean =>
@@ -91,35 +110,31 @@ function* listAllocatedAddresses(requester: Service): Task<ReadonlySet<string | 
   return allocated
 }
 
-/** The retry interval while no address is available. */
-const RETRY_MICROS = 5_000_000
 const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane'
-const ADDRESS_POOLS_PATH = '/apis/metallb.io/v1beta1/ipaddresspools'
+const ADDRESS_POOLS = Object.freeze({
+  ...resourceRef<IPAddressPool>('metallb.io', 'ipaddresspools', 'IPAddressPool', true, 'v1beta1'),
+  cachedAs: 'ipaddresspools.metallb.io',
+})
 
 /** Uses a node's internal IP, preferring a control plane node. */
 function* assignNodeAddress(service: Service): Task<SyncResult> {
   const nodes = yield* cache.list(NODES)
   const node = nodes.find(({ metadata }) => metadata.labels?.[CONTROL_PLANE_ROLE] !== undefined) ?? nodes[0]
   const nodeIP = node?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address
-  return nodeIP === undefined ? { requeueAfterMicros: RETRY_MICROS } : yield* setAddress(service, nodeIP)
+  return nodeIP === undefined ? undefined : yield* setAddress(service, nodeIP)
 }
 
 function* assignFromPools(service: Service): Task<SyncResult> {
-  const response = yield* api.raw({ method: 'GET', path: ADDRESS_POOLS_PATH, query: {}, headers: {} })
-  const pools = response.ok
-    ? ((response.object as { readonly items?: readonly IPAddressPool[] }).items ?? [])
-    : []
-  if (!(yield* stillNeedsAddress(service))) return undefined
+  const pools = yield* cache.list(ADDRESS_POOLS)
   const allocated = yield* listAllocatedAddresses(service)
   const ip = pickPoolAddress(service, pools, allocated)
-  if (ip === undefined) return { requeueAfterMicros: RETRY_MICROS }
+  if (ip === undefined) return undefined
   const result = yield* allocateAddress(service, ip)
   if (result === undefined) yield* recordNormalEvent(service, 'IPAllocated', `Assigned IP ["${ip}"]`)
   return result
 }
 
-interface IPAddressPool extends JsonObject {
-  readonly metadata: { readonly name: string }
+interface IPAddressPool extends KubeObject {
   readonly spec?: { readonly addresses?: readonly string[]; readonly autoAssign?: boolean }
 }
 
