@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { findComponentFailure } from './component-failure.ts'
 
 const FILES: Readonly<Record<string, string>> = {
-  '/pki/ca.crt': 'a certificate',
+  '/pki/ca.crt': '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n',
+  '/pki/truncated.crt': '-----BEGIN CERTIFICATE-----\nAA',
+  '/corrupted/member/snap/db': 'garbage',
   '/right.conf': 'server: https://172.30.1.2:6443',
   '/empty.conf': '',
   '/wrong.conf': 'server: https://172.30.1.2:6444',
@@ -49,6 +51,9 @@ test.each([
   ['kube-scheduler --kubeconfig=/empty.conf', 'no configuration has been provided'],
   ['kube-scheduler --leader-elect=true', 'no configuration has been provided'],
   ['etcd --cert-file=/pki/server.crt', 'open /pki/server.crt: no such file or directory'],
+  ['etcd --data-dir=/corrupted', 'invalid database'],
+  ['etcd --cert-file=/pki/truncated.crt', 'failed to find any PEM data'],
+  ['kube-apiserver --tls-private-key-file=/empty.conf', 'failed to find any PEM data'],
   ['etcd --data-directory=/var/lib/etcd', 'flag provided but not defined: -data-directory'],
 ])('%s exits with an error', (line, output) => {
   expect(findFailure(line)?.output).toContain(output)

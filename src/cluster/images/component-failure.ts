@@ -3,6 +3,7 @@
 
 import { getAttributeValues, parseCertificate } from '../../linux/encodings/x509.ts'
 import { deepFreeze } from '../../simulator/plain-data.ts'
+import { parseDataFile } from '../api/etcd-data-file.ts'
 import { findMachineNameByAddress, parseMachineName } from '../api/machine-names.ts'
 import { parsePortRange } from '../api/port-range.ts'
 import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
@@ -40,6 +41,7 @@ export interface ComponentCommand {
 
 const FILE_FLAG_PATTERN =
   /(?:-file|^etcd-\w+file|kubeconfig|^config|-provider-config|^auth\w+-config|^kubelet-client-\w+)$/
+const PEM_FLAG_PATTERN = /(?:ca|cert|key)-?file$|^kubelet-client-/
 const AUTHORIZATION_MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node']
 const BOOLEAN_FLAGS = [
   'allow-privileged',
@@ -155,6 +157,23 @@ const hangWith = (output: string): ComponentFailure => ({
 const isFileMissing = ([name, value]: Flag, { readFile }: ComponentCommand): boolean =>
   FILE_FLAG_PATTERN.test(name) && value !== '' && readFile(value) === undefined
 
+/** True if the flag names a certificate or key file that exists but has no complete PEM block. */
+function lacksPemData([name, value]: Flag, { readFile }: ComponentCommand): boolean {
+  const text = PEM_FLAG_PATTERN.test(name) ? readFile(value) : undefined
+  return text !== undefined && !(text.includes('-----BEGIN ') && text.includes('-----END '))
+}
+
+/**
+ * etcd creates a missing database, but panics if it can't read an existing one. Real etcd can overlook damage
+ * beyond the file's header until it reads the affected page.
+ */
+function checkEtcdDatabase(path: string, { readFile }: ComponentCommand): ComponentFailure | null {
+  const text = readFile(path)
+  if (text === undefined || parseDataFile(text) !== null) return null
+  const entry = { level: 'panic', msg: 'failed to open database', path, error: 'invalid database' }
+  return { ...exitWith(`${JSON.stringify(entry)}\npanic: ${entry.msg}`), exitCode: 2 }
+}
+
 function checkEtcdFlag(flag: Flag, invocation: ComponentCommand): ComponentFailure | null {
   const [name, value] = flag
   const fatal = (error: string): ComponentFailure =>
@@ -162,6 +181,8 @@ function checkEtcdFlag(flag: Flag, invocation: ComponentCommand): ComponentFailu
       `{"level":"fatal","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":${JSON.stringify(error)}}`,
     )
   if (isFileMissing(flag, invocation)) return fatal(`open ${value}: no such file or directory`)
+  if (lacksPemData(flag, invocation)) return fatal('tls: failed to find any PEM data in certificate input')
+  if (name === 'data-dir') return checkEtcdDatabase(`${value}/member/snap/db`, invocation)
   if (!/^listen-(?:client|peer)-urls$/.test(name)) return null
   const invalidUrl = parseUrlList(value).find(
     ({ host, port }) => port === 0 || !invocation.isLocalAddress(host),
@@ -183,6 +204,8 @@ function checkKubernetesFlag(flag: Flag, invocation: ComponentCommand): Componen
       `${name === 'client-ca-file' ? 'unable to load client CA provider: ' : ''}open ${missing}`,
     )
   }
+  if (lacksPemData(flag, invocation))
+    return commandFailed(`error reading ${value}: failed to find any PEM data`)
   const values = value.split(',').filter((item) => item !== '')
   switch (name) {
     case 'kubeconfig':
