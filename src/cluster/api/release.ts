@@ -8,3 +8,6 @@ export const ETCD_RELEASE = '3.6.6'
 /** Returns the image reference for a component such as `kube-proxy`. */
 export const componentImage = (name: string): string =>
   `registry.k8s.io/${name}:${name === 'etcd' ? `${ETCD_RELEASE}-0` : RELEASE}`
+
+/** The CoreDNS image that kubeadm 1.35 installs. */
+export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'

@@ -61,6 +61,8 @@ export interface EventLease {
 }
 
 export interface ServerState {
+  /** Survives restarts and the loss of etcd's data, so that one-time setup isn't repeated. */
+  readonly disk: { hasFinishedSetup: boolean }
   /** The version of this apiserver, such as `v1.35.0`. */
   release: string
   /** True if other apiservers serve the same cluster. */
@@ -100,7 +102,11 @@ export interface ServerState {
   compaction: { readonly count: number; readonly revision: number }
 }
 
-export function createServerState(config: ServerConfig, isRestart = false): ServerState {
+export function createServerState(
+  config: ServerConfig,
+  isRestart = false,
+  disk?: ServerState['disk'],
+): ServerState {
   const caches: Record<string, WatchCache> = {}
   for (const { id, prefix } of SERVED_KINDS) caches[id] = createWatchCache(id, prefix)
   return {
@@ -108,6 +114,7 @@ export function createServerState(config: ServerConfig, isRestart = false): Serv
     hasPeers: config.hasPeers === true,
     profile: config.profile ?? DEFAULT_PROFILE,
     endpointLease: 0,
+    disk: { hasFinishedSetup: false, ...disk },
     etcd: createEtcdClientState(config.etcd, !isRestart),
     kubelets: createKubeletClientState(),
     webhooks: { nextId: 1, pending: {} },

@@ -158,7 +158,8 @@ export const apiserver: ProcessDefinition<ServerState, ServerConfig, ServerMessa
   kind: 'kube-apiserver',
   keepalive: ETCD_KEEPALIVE,
   echoMessageTypes: ['watch'],
-  init: (_id, config, { isRestart }) => createServerState(config, isRestart),
+  init: (_id, config, { isRestart, disk }) =>
+    createServerState(config, isRestart, disk as ServerState['disk'] | undefined),
   handle(state, delivery, context) {
     handle(state, delivery, context)
     dispatchQueuedRequests(state, context)
@@ -326,7 +327,7 @@ function start(state: ServerState, context: Context): void {
     'bootstrap',
     [
       getMachineAddress(context.host),
-      state.profile.defaultStorageClass,
+      state.disk.hasFinishedSetup ? null : state.profile.defaultStorageClass,
       state.profile.hasNetworkDisks === true,
     ],
     context,

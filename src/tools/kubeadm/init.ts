@@ -4,6 +4,7 @@
 
 import { CONFIG_MAPS, NODES, SECRETS } from '../../cluster/api/resources.ts'
 import { api } from '../../cluster/client/index.ts'
+import { allAddons, installAddons } from '../../cluster/client/kubeadm-addons.ts'
 import { decodeBase64 } from '../../linux/encodings/base64.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import type { Task } from '../../simulator/task.ts'
@@ -100,6 +101,8 @@ export function* init({ args, streams }: Run, kubeadmVersion: string): Task<numb
   })
   if (!isUp) throw phaseFailure('wait-control-plane', 'could not initialize a Kubernetes cluster')
   yield* printLine(`[mark-control-plane] Marking the node ${hostname} as control-plane`)
+  const addonError = yield* installAddons(allAddons)
+  if (addonError !== null) throw phaseFailure('addon', addonError)
   yield* printLine('[addons] Applied essential addon: CoreDNS\n[addons] Applied essential addon: kube-proxy')
   yield* streams.stdout.write(formatInitSuccess(yield* buildJoinCommand(yield* createToken())))
   return 0

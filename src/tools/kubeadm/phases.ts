@@ -1,6 +1,8 @@
 // `kubeadm init phase`: repeats a part of the installation, for example to restore a lost manifest. Existing certificates and
 // kubeconfigs are kept.
 
+import type { Addons } from '../../cluster/client/kubeadm-addons.ts'
+import { dnsAddons, installAddons, proxyAddons } from '../../cluster/client/kubeadm-addons.ts'
 import type { Run } from '../../linux/shell/program.ts'
 import type { Task } from '../../simulator/task.ts'
 import { CommandFailure } from '../shared/failure.ts'
@@ -10,6 +12,7 @@ import {
   fileExists,
   KUBERNETES_DIR,
   MANIFESTS_DIR,
+  phaseFailure,
   startKubelet,
   writeAdminConf,
   writeFiles,
@@ -18,6 +21,8 @@ import {
 interface Phase {
   /** The files that the phase writes. */
   readonly paths: readonly string[]
+  /** The API objects that the phase creates. */
+  readonly addons?: Addons
   readonly message: string
   /**
    * The message to print if the first of `paths` already exists, in which case the files are kept. A phase
@@ -77,6 +82,11 @@ const PHASES: Readonly<Record<string, Phase>> = Object.fromEntries([
       message: `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS_DIR}"`,
     },
   ],
+  ['addon coredns', { paths: [], addons: dnsAddons, message: '[addons] Applied essential addon: CoreDNS' }],
+  [
+    'addon kube-proxy',
+    { paths: [], addons: proxyAddons, message: '[addons] Applied essential addon: kube-proxy' },
+  ],
   [
     KUBELET_START,
     {
@@ -104,7 +114,9 @@ export function* initPhase({ args, streams }: Run, kubeadmVersion: string): Task
     role: 'control-plane',
     server,
   })
-  for (const [, { paths, message, existingMessage }] of selectedPhases) {
+  for (const [name, { paths, addons, message, existingMessage }] of selectedPhases) {
+    const addonError = addons === undefined ? null : yield* installAddons(addons)
+    if (addonError !== null) throw phaseFailure(name.replace(' ', '/'), addonError)
     const useExisting = existingMessage !== undefined && (yield* fileExists(paths[0] ?? ''))
     if (!useExisting)
       yield* writeFiles(

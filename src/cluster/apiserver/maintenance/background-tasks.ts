@@ -51,18 +51,28 @@ export function* syncKind(kind: string): Task<null> {
 
 /**
  * Creates any missing built-in objects, and adds this apiserver's address to the `kubernetes` endpoints.
- * @param defaultClassName the name of the default StorageClass
+ * @param defaultClassName the name of the default StorageClass, or null if it was installed before
  */
-export function* bootstrap(address: string, defaultClassName: string, hasNetworkDisks: boolean): Task<null> {
+export function* bootstrap(
+  address: string,
+  defaultClassName: string | null,
+  hasNetworkDisks: boolean,
+): Task<null> {
   yield* waitUntilReady('namespaces')
   // As in a cluster created with the `kind` tool, the default StorageClass is installed only on first boot
-  // (before the `default` namespace exists), so it is not recreated if the user deletes it.
-  if ((yield* lookup('namespaces', toEtcdKey(getServedKind('namespaces'), 'default'))) === null)
+  // (before the `default` namespace exists), so it is not recreated if it is deleted or etcd loses its data.
+  if (
+    defaultClassName !== null &&
+    (yield* lookup('namespaces', toEtcdKey(getServedKind('namespaces'), 'default'))) === null
+  )
     yield* ensureObject(
       STORAGE_CLASSES,
       defaultClassName,
       buildDefaultStorageClass(defaultClassName, hasNetworkDisks),
     )
+  yield* step(({ disk }) => {
+    disk.hasFinishedSetup = true
+  })
   for (const name of SYSTEM_NAMESPACES) yield* ensureObject('namespaces', name, buildNamespace(name))
   for (const [name, value, description] of SYSTEM_PRIORITY_CLASSES)
     yield* ensureObject(PRIORITY_CLASSES, name, buildSystemPriorityClass(name, value, description))

@@ -5,26 +5,25 @@
 import type { Task } from '../../../simulator/task.ts'
 import { buildObjectKey } from '../../api/objects.ts'
 import type { Controller, SyncResult } from '../shared/controller.ts'
-import { configMapInformer, namespaceInformer } from '../shared/informers.ts'
+import { namespaceInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'
 
 export const KUBEADM_ADDONS = 'kubeadm-addons'
 /** Installs only CoreDNS, for clusters that were not created by kubeadm. */
 export const DNS_ADDON = 'coredns-addon'
-/** The CoreDNS image that kubeadm 1.35 installs. */
-export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'
 
-export const NAMESPACE = 'kube-system'
+const NAMESPACE = 'kube-system'
 
 export type Installers = Readonly<Record<typeof KUBEADM_ADDONS | typeof DNS_ADDON, () => Task<SyncResult>>>
 
 const createInstaller = (name: keyof Installers): Controller => ({
   name,
   isOptional: true,
+  isClusterSetup: true,
   serviceAccount: 'kubeadm',
   component: 'kubeadm',
   workers: 1,
-  informers: [namespaceInformer, configMapInformer],
+  informers: [namespaceInformer],
   subscribesTo: [namespaceInformer.ref],
   onChange({ type, object }, tools) {
     if (type === 'add' && object.metadata.name === NAMESPACE)

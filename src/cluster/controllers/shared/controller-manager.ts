@@ -45,6 +45,8 @@ import {
   takeKey,
 } from '../../client/index.ts'
 import { RuntimeChangeTools } from './change-tools.ts'
+import type { SetupDisk } from './cluster-setup.ts'
+import { isClusterSetUp } from './cluster-setup.ts'
 import type { Controller, SyncResult } from './controller.ts'
 import { buildControllerIdentity, indexSubscribers, mergeInformers } from './controller.ts'
 import type { ControllerFact } from './controller-facts.ts'
@@ -70,6 +72,7 @@ export interface ControllerManagerConfig {
 }
 
 export interface ControllerManagerState {
+  readonly disk: SetupDisk
   readonly client: ClientState
   readonly tasks: TaskTable
   readonly recorder: EventRecorderState
@@ -117,9 +120,10 @@ export function createControllerManager(
   return {
     kind: NAME,
     pingedServerKinds: ['kube-apiserver'],
-    init(_id, config) {
+    init(_id, config, { disk }) {
       const { apiserver: server, qps = DEFAULT_QPS, burst = DEFAULT_BURST } = config
-      return runtime.init(runtime.client.init(server, USER, { userAgent: USER_AGENT, qps, burst }), config)
+      const client = runtime.client.init(server, USER, { userAgent: USER_AGENT, qps, burst })
+      return runtime.init(client, config, disk as SetupDisk | undefined)
     },
     handle: (state, delivery, context) => runtime.handle(state, delivery, context),
   }
@@ -226,8 +230,9 @@ export class ControllerRuntime implements SyncHost<S> {
     })
   }
 
-  init(client: ClientState, config: Omit<ControllerManagerConfig, 'apiserver'>): S {
+  init(client: ClientState, config: Omit<ControllerManagerConfig, 'apiserver'>, disk?: SetupDisk): S {
     return {
+      disk: { hasFinishedSetup: false, ...disk },
       client,
       tasks: createTaskTable(),
       recorder: createEventRecorderState(NAME, ''),
@@ -317,8 +322,10 @@ export class ControllerRuntime implements SyncHost<S> {
 
   startControllers(state: S, context: Context): void {
     state.term++
-    state.controllers = this.controllers.map(({ name }) =>
-      state.enabled.includes(name) ? createControllerState(name) : null,
+    state.controllers = this.controllers.map(({ name, isClusterSetup }) =>
+      state.enabled.includes(name) && !(isClusterSetup && isClusterSetUp(context))
+        ? createControllerState(name)
+        : null,
     )
     this.client.start(state, context)
   }
@@ -483,5 +490,9 @@ export class ControllerRuntime implements SyncHost<S> {
     traceSyncEnd(sync, outcome, context)
     controller.busyWorkers--
     finishSync(controller, definition, sync.key, outcome, context)
+    if (definition.isClusterSetup && outcome === undefined) {
+      state.disk.hasFinishedSetup = true
+      state.controllers = state.controllers.map((other) => (other === controller ? null : other))
+    }
   }
 }

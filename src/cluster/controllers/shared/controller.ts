@@ -50,6 +50,8 @@ export interface Controller {
   readonly name: string
   /** True if the controller only runs when `--controllers` names it. It starts no informers of its own. */
   readonly isOptional?: boolean
+  /** True for an installer, which never runs again after a successful sync. See `cluster-setup.ts`. */
+  readonly isClusterSetup?: boolean
   /** The ServiceAccount in kube-system that the controller authenticates as. */
   readonly serviceAccount: string
   /** Multipliers that raise this controller's client rate limit. */

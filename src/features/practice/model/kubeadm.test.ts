@@ -108,6 +108,9 @@ test('init and join rebuild a cluster after a reset', () => {
   expect(runOnControlPlane('kubectl get nodes,deployments')).toMatch(
     /^node\/controlplane +NotReady[^\n]*\n$/m,
   )
+  expect(runOnControlPlane('kubectl get deployments,daemonsets -n kube-system -o name')).toBe(
+    'deployment.apps/coredns\ndaemonset.apps/kube-proxy\n',
+  )
   runOnControlPlane(
     'kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.27.4/manifests/calico.yaml',
   )

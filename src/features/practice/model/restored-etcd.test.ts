@@ -73,6 +73,45 @@ test('a data directory outside any volume starts empty, and the old one keeps it
   expect(terminal.podNames).toEqual(['pod/later'])
 })
 
+const whileEtcdIsStopped = (line: string): string =>
+  `mv ${MANIFEST} /root; sleep 15; ${line}; mv /root/etcd.yaml ${MANIFEST}`
+
+test('a cluster that loses its data has no add-ons until kubeadm installs them again', () => {
+  const terminal = new ControlPlaneTerminal()
+  const listAddons = (): string => terminal.runAsRoot('kubectl get deploy,ds,storageclass -A -o name')
+  expect(listAddons()).toMatch(/coredns.*kube-proxy.*storageclass/s)
+  terminal.runAsRoot(whileEtcdIsStopped('rm -r /var/lib/etcd/member'), 60)
+  expect(listAddons()).toBe('')
+  terminal.runAsRoot('reboot', 90)
+  expect(listAddons()).toBe('')
+  terminal.runAsRoot('kubeadm init phase addon all')
+  expect(listAddons()).toBe('deployment.apps/coredns\ndaemonset.apps/kube-proxy\n')
+})
+
+test('another controller manager does not repeat the setup when it becomes the leader', () => {
+  const terminal = new Terminal(1, { controlPlanes: 2, kubeadm: true })
+  const run = (line: string): string => terminal.type(`kubectl -n kube-system ${line}`).stdout
+  const getLeader = (): string =>
+    run('get lease kube-controller-manager -o jsonpath={.spec.holderIdentity}').split('_')[0] ?? ''
+  expect(run('delete deployment/coredns configmap/kubeadm-config')).toContain('"coredns" deleted')
+  const firstLeader = getLeader()
+  terminal.type(`ssh ${firstLeader} sudo rm /etc/kubernetes/manifests/kube-controller-manager.yaml; sleep 50`)
+  expect(getLeader()).not.toBe(firstLeader)
+  expect(run('get deploy,ds -o name')).toBe('daemonset.apps/kube-proxy\n')
+})
+
+test('etcd panics on a corrupted database, and a backup repairs the cluster', () => {
+  const terminal = createClusterWithBackup()
+  const corrupt = 'dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 count=2 conv=notrunc'
+  terminal.runAsRoot(whileEtcdIsStopped(corrupt), 30)
+  expect(terminal.runAsRoot('crictl logs $(crictl ps -a -q --name etcd | head -1)')).toContain(
+    'invalid database',
+  )
+  expect(terminal.runAsRoot('kubectl get pods --request-timeout=5s')).not.toContain('later')
+  terminal.runAsRoot(whileEtcdIsStopped(`rm -r /var/lib/etcd; ${RESTORE} /var/lib/etcd`), 120)
+  expect(terminal.podNames).toEqual(['pod/kept'])
+})
+
 test('etcdctl works inside the etcd Pod', () => {
   const terminal = new ControlPlaneTerminal()
   const execInEtcd = (line: string): string =>
