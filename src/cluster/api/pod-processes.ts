@@ -11,6 +11,14 @@ export const OPERATOR_KIND = 'operator'
 /** The last path segment of the image that runs `operators/shop.ts`. */
 export const SHOP_OPERATOR_IMAGE = 'shop-operator'
 
+/** The last path segment of the image that runs `operators/gateway/controller.ts`. */
+export const GATEWAY_CONTROLLER_IMAGE = 'nginx-gateway-fabric'
+
+export type OperatorImage = typeof SHOP_OPERATOR_IMAGE | typeof GATEWAY_CONTROLLER_IMAGE
+
+export const isOperatorImage = (name: string): name is OperatorImage =>
+  name === SHOP_OPERATOR_IMAGE || name === GATEWAY_CONTROLLER_IMAGE
+
 /**
  * Builds an ID such as `node-1/default/web/operator`. A Pod has at most one such process, because a second
  * one would need the same port.
@@ -28,7 +36,14 @@ export const getProcessPodKey = (id: string): string => id.split('/').slice(1, 3
 /** Sent by the container runtime to give a new Pod process its container's identity and credentials. */
 export interface RunProgramMessage extends Message {
   readonly type: 'run-program'
-  readonly container: { readonly id: string; readonly name: string; readonly podUid: string }
+  readonly container: {
+    readonly id: string
+    readonly name: string
+    readonly image: OperatorImage
+    readonly podUid: string
+    readonly namespace: string
+    readonly podIP: string
+  }
   /** Null if the container has no ServiceAccount token. */
   readonly access: { readonly apiserver: Address; readonly token: string } | null
 }

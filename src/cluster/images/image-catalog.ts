@@ -4,7 +4,7 @@
 import { memoize } from '../../simulator/collections/memoize.ts'
 import { deepFreeze } from '../../simulator/plain-data.ts'
 import { hashString } from '../../simulator/random.ts'
-import { SHOP_OPERATOR_IMAGE } from '../api/pod-processes.ts'
+import { GATEWAY_CONTROLLER_IMAGE, SHOP_OPERATOR_IMAGE } from '../api/pod-processes.ts'
 import { DISTRIBUTIONS } from './distributions.ts'
 import { fullImageName, parseImage } from './image-reference.ts'
 
@@ -80,6 +80,7 @@ const CATALOG: Readonly<Record<string, CatalogEntry>> = {
   coredns: { base: 'none', size: 20.9, ports: [53, 8080, 8181, 9153], memoryMiB: 16 },
   'metrics-server': { base: 'none', size: 19.6, ports: [4443, 10250], startSeconds: 2, memoryMiB: 24 },
   'hpa-example': { base: 'debian', size: 152.3, ports: [80], cpuMilli: 1, memoryMiB: 10, requestMillis: 100 },
+  [GATEWAY_CONTROLLER_IMAGE]: { base: 'none', size: 25, ports: [8081, 9113], cpuMilli: 2, memoryMiB: 20 },
   [SHOP_OPERATOR_IMAGE]: { base: 'none', size: 24.6, ports: [8081], cpuMilli: 2, memoryMiB: 20 },
   busybox: { role: 'shell', base: 'none', size: 4.2, memoryMiB: 1 },
   busyboxplus: { role: 'shell', base: 'none', size: 4.6, memoryMiB: 1 },

@@ -69,7 +69,7 @@ const IMAGE_KINDS: Readonly<
   k8s: ['busybox', 'kubectl curl bash'],
   'k8s-kubectl': ['busybox', 'kubectl curl bash'],
   'helm-kubectl': ['busybox', 'kubectl curl bash'],
-  'nginx-gateway-fabric': ['busybox', 'nginx-gateway-fabric'],
+  'nginx-gateway-fabric': ['none'],
   coredns: ['none'],
   whoami: ['none'],
   'http-echo': ['none', 'http-echo'],

@@ -4,16 +4,10 @@
 import { lazyPrograms } from '../../linux/shell/lazy-programs.ts'
 import { LAZY_PROGRAMS } from '../../linux/shell/programs/lazy.ts'
 
-/** The program in `gateway/controller.ts`. */
-export const GATEWAY_CONTROLLER = 'nginx-gateway-fabric'
-
-/**
- * The Gateway controller and kubectl. The backend supplies them, because the cluster code must not import the
- * command-line tools.
- */
+/** The backend supplies kubectl, because the cluster code must not import the command-line tools. */
 export const IMAGE_PROGRAM_STUBS = lazyPrograms(LAZY_PROGRAMS, {
   quick: [],
-  long: [GATEWAY_CONTROLLER, 'kubectl'],
+  long: ['kubectl'],
 })
 
 /** The programs that print network tables. They also require the machine simulation code. */

@@ -22,7 +22,6 @@ import { webhookCertificates } from './webhook-certificates.ts'
 export const ENTRYPOINTS: Readonly<Record<string, readonly string[]>> = {
   'kube-webhook-certgen': ['kube-webhook-certgen'],
   kubectl: ['kubectl'],
-  'nginx-gateway-fabric': ['sh', '-c', 'while true; do nginx-gateway-fabric; sleep 5; done'],
 }
 
 /**

@@ -8,14 +8,16 @@ import type { HttpResponse } from '../api/http.ts'
 import type { ResponseMessage } from '../api/messages.ts'
 import type { KubeList, KubeObject } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
-import type { RunProgramMessage } from '../api/pod-processes.ts'
-import { SHOP_OPERATOR_IMAGE } from '../api/pod-processes.ts'
+import type { OperatorImage, RunProgramMessage } from '../api/pod-processes.ts'
+import { GATEWAY_CONTROLLER_IMAGE, SHOP_OPERATOR_IMAGE } from '../api/pod-processes.ts'
 import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
 import { parseServiceAccountToken } from '../api/service-account-token.ts'
 import { isStatus } from '../api/status.ts'
 import { ControllerRuntime } from '../controllers/shared/controller-manager.ts'
 import type { LogWrittenMessage } from '../node/network/access-log.ts'
 import type { ProcessEndedMessage } from '../node/runtime/shim.ts'
+import { CONTAINER_KEY } from './container.ts'
+import { gatewayController } from './gateway/controller.ts'
 import type { OperatorDefinition, OperatorState } from './process.ts'
 import { shopController } from './shop.ts'
 
@@ -23,13 +25,17 @@ const CACHE_SYNC_TIMEOUT = seconds(120)
 
 type IncomingMessage = RunProgramMessage | ResponseMessage | { readonly type: 'cache-sync-timeout' }
 
-const controllerRuntime = new ControllerRuntime([shopController], { sharesIdentity: true })
+const RUNTIMES: Readonly<Record<OperatorImage, ControllerRuntime>> = {
+  [SHOP_OPERATOR_IMAGE]: new ControllerRuntime([shopController], { sharesIdentity: true }),
+  [GATEWAY_CONTROLLER_IMAGE]: new ControllerRuntime([gatewayController], { sharesIdentity: true }),
+}
 
 export const handleOperator: OperatorDefinition['handle'] = (state, delivery, context) => {
   const message = delivery.message as IncomingMessage
   if (message.type === 'run-program') return startOperator(state, message, context)
-  const { manager } = state
-  if (manager === null) return
+  const { container, manager } = state
+  if (container === null || manager === null) return
+  const controllerRuntime = RUNTIMES[container.image]
   if (message.type === 'cache-sync-timeout') {
     if (!controllerRuntime.client.hasSynced(manager))
       exitWithError(state, 'timed out waiting for the caches to sync', context)
@@ -52,10 +58,12 @@ function startOperator(
   const { apiserver, token } = access
   // The apiserver authenticates the token. The user name is only for display.
   const user = parseServiceAccountToken(token)?.user ?? 'system:anonymous'
-  const options = { userAgent: SHOP_OPERATOR_IMAGE, headers: { authorization: `Bearer ${token}` } }
+  const controllerRuntime = RUNTIMES[container.image]
+  const options = { userAgent: container.image, headers: { authorization: `Bearer ${token}` } }
   state.manager = controllerRuntime.init(controllerRuntime.client.init(apiserver, user, options), {})
   log(state, `INFO starting as ${user}`, context)
   controllerRuntime.startControllers(state.manager, context)
+  state.manager.controllers[0]?.memory.set(CONTAINER_KEY, Object.freeze({ ...container }))
   context.timer(CACHE_SYNC_TIMEOUT, { type: 'cache-sync-timeout' })
 }
 
@@ -64,7 +72,8 @@ function formatLogLine({ status, body }: HttpResponse): string | null {
   if (status >= 400) return `ERROR ${isStatus(body) ? body.message : status}`
   const object = body as KubeObject | KubeList | null | undefined
   if (object?.kind === undefined) return null
-  if ('items' in object) return `INFO listed ${object.kind.replace(/List$/, 's')}: ${object.items.length}`
+  if ('items' in object)
+    return `INFO listed ${object.kind.replace(/sList$/, 'ses').replace(/List$/, 's')}: ${object.items.length}`
   return `INFO ${status === 201 ? 'created' : 'updated'} ${object.kind} ${objectKey(object)}`
 }
 

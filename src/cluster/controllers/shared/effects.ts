@@ -4,6 +4,7 @@
 // restored.
 
 import { deepFreeze } from '../../../simulator/plain-data.ts'
+import type { Message } from '../../../simulator/process.ts'
 import type { Effect, Task } from '../../../simulator/task.ts'
 import { perform } from '../../../simulator/task.ts'
 import type { KubeObject } from '../../api/objects.ts'
@@ -24,6 +25,7 @@ export type SyncEffect =
   | { readonly effect: 'memory-set'; readonly key: string; readonly value: unknown }
   | { readonly effect: 'memory-delete'; readonly key: string }
   | { readonly effect: 'memory-entries'; readonly prefix: string }
+  | { readonly effect: 'notify-runtime'; readonly message: Message }
   | { readonly effect: 'now' }
   | { readonly effect: 'clock' }
   | { readonly effect: 'explain'; readonly fact: ControllerFact }
@@ -73,6 +75,10 @@ export const expectations = {
   satisfied: (key: string): Task<boolean> => yieldEffect({ effect: 'expectations-satisfied', key }),
   forget: (key: string): Task<void> => yieldEffect({ effect: 'forget-expectations', key }),
 } as const
+
+/** Sends a message to the machine's container runtime, which owns the files and the log of an operator. */
+export const notifyRuntime = (message: Message): Task<void> =>
+  yieldEffect({ effect: 'notify-runtime', message })
 
 /** Returns the simulation time in microseconds. Use it to measure durations. */
 export const currentTime = (): Task<number> => yieldEffect({ effect: 'now' })

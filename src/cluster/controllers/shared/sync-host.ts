@@ -4,6 +4,7 @@ import type { CowMap } from '../../../simulator/collections/cow-map.ts'
 import { cowMap, prefixEnd } from '../../../simulator/collections/cow-map.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context } from '../../../simulator/process.ts'
+import { processId } from '../../../simulator/process.ts'
 import type { Effect, Outcome } from '../../../simulator/task.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Client, EventDraft, RecordEventEffect, WorkQueue } from '../../client/index.ts'
@@ -68,6 +69,9 @@ export function performSyncEffect<S>(
       return {
         value: Object.freeze(host.client.byIndex(state, syncEffect.ref, syncEffect.index, syncEffect.value)),
       }
+    case 'notify-runtime':
+      context.send(processId(`${context.host}/containerd`), syncEffect.message)
+      return DONE
     case 'now':
       return { value: context.now }
     case 'clock':

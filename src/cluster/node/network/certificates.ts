@@ -1,4 +1,4 @@
-// Selects the certificate that an ingress controller presents, and validates it as a client would. As in
+// Selects the certificate that an Ingress or Gateway presents, and validates it as a client would. As in
 // ingress-nginx, a host without a usable certificate gets a self-signed default. Intermediate CAs and
 // revocation are not modeled.
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
@@ -13,24 +13,30 @@ import type { Ingress } from '../../api/groups/networking.ts'
 import type { Secret } from '../../api/objects.ts'
 import { matchesHost, requestHostOf } from './ingress.ts'
 
-/**
- * Returns a failed response, with the reason in `distrust`, if the client rejects the server's certificate.
- * Returns null if the request can proceed.
- */
-export function verifyIngressCertificate(
+/** Returns the keys of the Secrets that the Ingresses name for the request's host. */
+export const listIngressSecrets = (
   ingresses: readonly Ingress[],
   request: NetworkRequest,
-  getSecret: (key: string) => Secret | undefined,
+): readonly string[] =>
+  ingresses.flatMap(({ metadata, spec }) =>
+    (spec.tls ?? [])
+      .filter(({ hosts = [] }) => hosts.some((pattern) => matchesHost(pattern, requestHostOf(request))))
+      .map(({ secretName }) => `${metadata.namespace}/${secretName}`),
+  )
+
+/**
+ * Returns a failed response, with the reason in `distrust`, if the client rejects the first usable certificate
+ * in `secrets`. Returns null if the request can proceed.
+ */
+export function verifyServerCertificate(
+  secrets: readonly (Secret | undefined)[],
+  request: NetworkRequest,
   now: number,
 ): NetworkResponse | null {
   const trustedCaBundle = request.tls?.trusted
   if (trustedCaBundle === undefined) return null
   const host = requestHostOf(request)
-  const [serverCertificate] = ingresses.flatMap(({ metadata, spec }) =>
-    (spec.tls ?? [])
-      .filter(({ hosts = [] }) => hosts.some((pattern) => matchesHost(pattern, host)))
-      .flatMap(({ secretName }) => loadCertificate(getSecret(`${metadata.namespace}/${secretName}`)) ?? []),
-  )
+  const [serverCertificate] = secrets.flatMap((secret) => loadCertificate(secret) ?? [])
   const validationError =
     serverCertificate === undefined
       ? 'self-signed'

@@ -1,16 +1,22 @@
-// Routes requests by the HTTPRoute rules that the gateway's controller has written. Query parameter matches,
-// request mirroring and certificates are not modeled.
+// Routes requests by the HTTPRoute rules that the gateway's controller has written. `api/ignored-fields.ts`
+// lists the fields that are not modeled.
 
 import type { NetworkRequest, NetworkResponse } from '../../../linux/sockets/requests.ts'
 import { parseJson } from '../../../simulator/json.ts'
+import type { GatewayRules, RoutingRule } from '../../api/groups/gateway.ts'
 import type { Service } from '../../api/objects.ts'
-import type { GatewayRules, RoutingRule } from '../../images/gateway/objects.ts'
 import type { Backend } from './ingress.ts'
 import { requestHostOf } from './ingress.ts'
 import { nginxErrorPage } from './nginx-error-page.ts'
 
 type Filter = RoutingRule['filters'][number]
 type PathModifier = NonNullable<Filter['requestRedirect']>['path']
+
+interface GatewayEnvironment {
+  getService(key: string): Service | undefined
+  /** Returns a failure if the client rejects the certificate in this Secret. */
+  verifyCertificate(secretKey: string): NetworkResponse | null
+}
 
 const matchesHost = (pattern: string, host: string): boolean =>
   pattern === '' || pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)))
@@ -20,7 +26,7 @@ const prefixOf = ({ match }: RoutingRule): string => (match.path?.value ?? '/').
 function matchesRule(
   rule: RoutingRule,
   path: string,
-  { method = 'GET', headers = {} }: NetworkRequest,
+  { method = 'GET', headers = {}, path: target = '' }: NetworkRequest,
 ): boolean {
   const { match } = rule
   const matchesPath =
@@ -28,7 +34,11 @@ function matchesRule(
   const matchesHeaders = (match.headers ?? []).every(
     ({ name, value }) => headers[name.toLowerCase()] === value,
   )
-  return matchesPath && matchesHeaders && (match.method ?? method) === method
+  const params = (/\?([^#]*)/.exec(target)?.[1] ?? '').split('&')
+  const matchesQuery = (match.queryParams ?? []).every(
+    ({ name, value }) => params.find((param) => param.startsWith(`${name}=`)) === `${name}=${value}`,
+  )
+  return matchesPath && matchesQuery && matchesHeaders && (match.method ?? method) === method
 }
 
 function rewritePath(modifier: PathModifier, requestPath: string, rule: RoutingRule): string {
@@ -66,11 +76,11 @@ export function routeThroughGateway(
   port: number,
   request: NetworkRequest,
   requestCount: number,
-  getService: (key: string) => Service | undefined,
+  environment: GatewayEnvironment,
 ): Backend | NetworkResponse {
   try {
     const rules = (parseJson(rulesJson) as Partial<GatewayRules> | undefined) ?? {}
-    return routeByRules(rules, port, request, requestCount, getService)
+    return routeByRules(rules, port, request, requestCount, environment)
   } catch (error) {
     // The file is malformed, because the user edited it.
     if (error instanceof TypeError) return { kind: 'refused', address: request.host }
@@ -79,15 +89,25 @@ export function routeThroughGateway(
 }
 
 function routeByRules(
-  { ports = [], rules = [] }: Partial<GatewayRules>,
+  { listeners = [], rules = [] }: Partial<GatewayRules>,
   port: number,
   request: NetworkRequest,
   requestCount: number,
-  getService: (key: string) => Service | undefined,
+  { getService, verifyCertificate }: GatewayEnvironment,
 ): Backend | NetworkResponse {
   const { host: address, path: requestPath = '/' } = request
-  if (!ports.includes(port)) return { kind: 'refused', address }
   const host = requestHostOf(request)
+  const portListeners = listeners.filter((candidate) => candidate.port === port)
+  const listener = portListeners.find((candidate) => matchesHost(candidate.host, host)) ?? portListeners[0]
+  if (listener === undefined) return { kind: 'refused', address }
+  const isSecure = request.tls !== undefined
+  if (listener.secret !== null) {
+    const failure = isSecure
+      ? verifyCertificate(listener.secret)
+      : nginxErrorPage(400, 'Bad Request', address)
+    if (failure !== null) return failure
+  } else if (isSecure)
+    return { kind: 'answered', address, status: 400, headers: {}, body: '', alert: 'not TLS' }
   const hostRules = rules.filter((candidate) => candidate.port === port && matchesHost(candidate.host, host))
   const path = requestPath.replace(/[?#].*$/, '')
   // Only the most specific host is considered, even if none of its rules matches the path.
@@ -97,7 +117,12 @@ function routeByRules(
   if (rule === undefined) return nginxErrorPage(404, 'Not Found', address)
   const redirect = rule.filters.find((filter) => filter.requestRedirect !== undefined)?.requestRedirect
   if (redirect !== undefined) {
-    const { scheme = 'http', hostname = host, statusCode = 302, port: redirectPort } = redirect
+    const {
+      scheme = isSecure ? 'https' : 'http',
+      hostname = host,
+      statusCode = 302,
+      port: redirectPort,
+    } = redirect
     const origin = `${scheme}://${hostname}${redirectPort === undefined ? '' : `:${redirectPort}`}`
     const reason = statusCode === 301 ? 'Moved Permanently' : 'Found'
     return nginxErrorPage(statusCode, reason, address, {
@@ -122,8 +147,11 @@ function applyFilters(
   const rewrite = rule.filters.find((filter) => filter.urlRewrite !== undefined)?.urlRewrite
   const headers: Record<string, string> = { ...request.headers, host: rewrite?.hostname ?? requestHost }
   for (const { requestHeaderModifier: modifier } of rule.filters) {
-    for (const { name, value } of [...(modifier?.set ?? []), ...(modifier?.add ?? [])])
-      headers[name.toLowerCase()] = value
+    for (const { name, value } of modifier?.set ?? []) headers[name.toLowerCase()] = value
+    for (const { name, value } of modifier?.add ?? []) {
+      const key = name.toLowerCase()
+      headers[key] = Object.hasOwn(headers, key) ? `${headers[key]},${value}` : value
+    }
     for (const name of modifier?.remove ?? []) delete headers[name.toLowerCase()]
   }
   return { ...request, path: rewritePath(rewrite?.path, path, rule), headers }

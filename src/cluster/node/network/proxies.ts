@@ -3,17 +3,17 @@
 // connects to the host in its configuration. WordPress uses the same mechanism to reach its database.
 
 import type { NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { RULES_FILE } from '../../api/groups/gateway.ts'
 import { INGRESS_CLASSES, INGRESSES } from '../../api/groups/networking.ts'
 import type { IngressController } from '../../api/ingress-classes.ts'
 import { findIngressController, servesIngress } from '../../api/ingress-classes.ts'
 import { objectKey } from '../../api/objects.ts'
 import { SECRETS } from '../../api/resources.ts'
-import { RULES_FILE } from '../../images/gateway/objects.ts'
 import { buildDatabaseQuery, renderWordPress } from '../../images/wordpress.ts'
 import type { ProxyDecision } from '../../network/datapath/hops.ts'
 import type { Target } from '../../network/traffic.ts'
 import { listReadyServers } from '../proxy/rules.ts'
-import { verifyIngressCertificate } from './certificates.ts'
+import { listIngressSecrets, verifyServerCertificate } from './certificates.ts'
 import { routeThroughGateway } from './gateway.ts'
 import type { RoutingDecision } from './ingress.ts'
 import { requestHostOf, routeThroughIngress, serviceUnavailable } from './ingress.ts'
@@ -115,10 +115,9 @@ function routeByIngresses(
       .find(({ metadata }) => metadata.name === ingress.spec.ingressClassName)
     return controller === undefined || servesIngress(controller, ingress, ingressClass)
   })
-  const certificateFailure = verifyIngressCertificate(
-    ingresses,
+  const certificateFailure = verifyServerCertificate(
+    listIngressSecrets(ingresses, request).map((key) => client.get(state, SECRETS, key)),
     request,
-    (key) => client.get(state, SECRETS, key),
     context.clock,
   )
   return certificateFailure === null
@@ -135,13 +134,11 @@ function routeByHttpRoutes(
 ): RoutingDecision {
   const rules = readContainerFile(container, RULES_FILE, context)
   return {
-    next: routeThroughGateway(
-      rules,
-      port,
-      request,
-      nextRoundRobinIndex(state, RULES_FILE),
-      createServiceLister(state).service,
-    ),
+    next: routeThroughGateway(rules, port, request, nextRoundRobinIndex(state, RULES_FILE), {
+      getService: createServiceLister(state).service,
+      verifyCertificate: (key) =>
+        verifyServerCertificate([client.get(state, SECRETS, key)], request, context.clock),
+    }),
   }
 }
 

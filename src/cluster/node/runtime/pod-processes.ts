@@ -1,11 +1,12 @@
 // Starts and stops Pod processes. A Pod process simulates a container whose program watches the apiserver,
-// currently only the example operator (`SHOP_OPERATOR_IMAGE`). When either the process or the container
-// exits, so does the other.
+// such as the Gateway controller. When either the process or the container exits, so does the other.
 
+import { assert } from '../../../simulator/assert.ts'
 import { micros } from '../../../simulator/micros.ts'
 import type { Context, ProcessId } from '../../../simulator/process.ts'
+import { getMachineAddress } from '../../api/machine-names.ts'
 import type { RunProgramMessage } from '../../api/pod-processes.ts'
-import { isPodProcess, OPERATOR_KIND, podProcessId, SHOP_OPERATOR_IMAGE } from '../../api/pod-processes.ts'
+import { isOperatorImage, isPodProcess, OPERATOR_KIND, podProcessId } from '../../api/pod-processes.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../api/service-account.ts'
 import type { Behavior } from '../../images/index.ts'
 import { parseImage } from '../../images/index.ts'
@@ -20,13 +21,13 @@ import type { ContainerRecord } from './store.ts'
  */
 const runsImageProgram = ({ ports }: Behavior): boolean => ports === undefined || ports.length > 0
 
-/** Returns undefined if the container doesn't run the shop operator. */
+/** Returns undefined if the container doesn't run an operator. */
 function getPodProcessId(
   { disk }: ContainerdState,
   { status, behavior }: ContainerRecord,
   { host }: Context,
 ): ProcessId | undefined {
-  if (parseImage(status.image).name !== SHOP_OPERATOR_IMAGE || !runsImageProgram(behavior)) return undefined
+  if (!isOperatorImage(parseImage(status.image).name) || !runsImageProgram(behavior)) return undefined
   const pod = disk.sandboxes.get(status.sandboxId)?.config.metadata
   return pod && podProcessId(host, pod.namespace, pod.name)
 }
@@ -51,10 +52,20 @@ export function startPodProcess(state: ContainerdState, container: ContainerReco
   } else context.activate(id, OPERATOR_KIND, context.host)
   const { apiserver } = state
   const { status } = container
+  const image = parseImage(status.image).name
+  const sandbox = state.disk.sandboxes.get(status.sandboxId)?.status
+  assert(isOperatorImage(image) && sandbox !== undefined, 'a Pod process has an operator image and a sandbox')
   const token = openContainerFiles(state, container, context.clock).find(`${SERVICE_ACCOUNT_PATH}/token`)
   const runMessage: RunProgramMessage = {
     type: 'run-program',
-    container: { id: status.id, name: status.metadata.name, podUid: status.podUid },
+    container: {
+      id: status.id,
+      name: status.metadata.name,
+      image,
+      podUid: status.podUid,
+      namespace: sandbox.metadata.namespace,
+      podIP: sandbox.ip || getMachineAddress(context.host),
+    },
     access: token?.kind === 'file' && apiserver !== undefined ? { apiserver, token: token.text } : null,
   }
   context.send(id, runMessage)

@@ -1,7 +1,5 @@
 // The lazy module `programs`: the shell's less common programs, and those that only some images have.
 
-import { gatewayController } from '../../../cluster/images/gateway/controller.ts'
-import { GATEWAY_CONTROLLER } from '../../../cluster/images/lazy-programs.ts'
 import type { Programs } from '../../../linux/shell/program.ts'
 import { RARE_PROGRAMS } from '../../../linux/shell/programs/rare.ts'
 import { NETWORK_TOOLS } from '../../../tools/network/programs/index.ts'
@@ -12,7 +10,6 @@ export const PROGRAMS: Programs = {
   long: {
     ...RARE_PROGRAMS.long,
     ...NETWORK_TOOLS.long,
-    [GATEWAY_CONTROLLER]: gatewayController,
     kubectl: kubectlInPods,
   },
 }

@@ -401,8 +401,8 @@ chapters:
     intro: { en: 'Send 20 requests, and count the responses.', zh-CN: 发送 20 个请求，统计响应。 }
     button: { en: Send 20 requests, zh-CN: 发送 20 个请求 }
     do:
-      # The controller needs a few seconds to update its proxy.
-      - wait: 6s
+      # The controller updates its proxy when the watch event arrives.
+      - wait: 1s
       - kubectl: "for i in $(seq 20); do curl -s -H 'Host: shop.example' 203.0.113.1; done | sort | uniq -c"
     milestones:
       - id: split

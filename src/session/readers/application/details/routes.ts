@@ -2,8 +2,8 @@
 
 import type { KubeObject, Pod, Service } from '../../../../cluster/api/objects.ts'
 import { objectKey } from '../../../../cluster/api/objects.ts'
+import { GATEWAY_CONTROLLER_IMAGE } from '../../../../cluster/api/pod-processes.ts'
 import { selectorFromMap, selectorMatches } from '../../../../cluster/api/selectors/label-selector.ts'
-import { GATEWAY_CONTROLLER } from '../../../../cluster/images/lazy-programs.ts'
 import type { Json } from '../../../../simulator/json.ts'
 import { asJson } from '../../../../simulator/json.ts'
 import {
@@ -95,7 +95,8 @@ export function describeRoutes(cluster: ClusterIndex, calls: Calls, baselineCall
     .all<Pod>('Pod')
     .find(
       (pod) =>
-        !isTerminating(pod) && pod.spec.containers.some(({ image }) => image?.includes(GATEWAY_CONTROLLER)),
+        !isTerminating(pod) &&
+        pod.spec.containers.some(({ image }) => image?.includes(GATEWAY_CONTROLLER_IMAGE)),
     )
   const routedBackends = routes.map(asJson).filter(isAccepted).flatMap(listRouteBackends)
 

@@ -1,32 +1,11 @@
 // Attaches routes to Gateways and computes the Gateway API status conditions of both. Condition timestamps
 // are not modeled.
-import type { Labels } from '../../api/objects.ts'
+
+import type { Condition, Gateway, HttpRoute, Listener, ParentRef } from '../../api/groups/gateway.ts'
+import { CONTROLLER_NAME } from '../../api/groups/gateway.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
-import type {
-  BackendRef,
-  Condition,
-  Gateway,
-  HttpRoute,
-  Listener,
-  ParentRef,
-  ReferenceGrant,
-} from './objects.ts'
-import { CONTROLLER_NAME } from './objects.ts'
-
-/**
- * The objects that Gateways and routes depend on. Services and Secrets are identified by `namespace/name`.
- */
-export interface ClusterState {
-  readonly services: ReadonlySet<string>
-  readonly secrets: ReadonlySet<string>
-  readonly namespaces: NamespaceLabels
-  readonly grants: readonly ReferenceGrant[]
-}
-
-/** The labels of each namespace. */
-export type NamespaceLabels = ReadonlyMap<string, Labels>
-
-type ConditionFailure = readonly [reason: string, message: string] | null
+import type { ClusterState, ConditionFailure, NamespaceLabels } from './validation.ts'
+import { findRuleError, validateBackendRef, validateListener } from './validation.ts'
 
 /** Builds a condition that is `True` if `failure` is null, and `False` otherwise. */
 const newCondition = (type: string, successMessage: string, failure: ConditionFailure = null): Condition => ({
@@ -43,14 +22,6 @@ export const CLASS_STATUS = {
   ],
 }
 
-const keyOf = ({
-  namespace = 'default',
-  name,
-}: {
-  readonly namespace?: string | undefined
-  readonly name: string
-}): string => `${namespace}/${name}`
-
 /** Returns true if some hostname matches both patterns. An empty pattern matches every hostname. */
 export function hostnamesIntersect(listener: string, route: string): boolean {
   const matchesWildcard = (pattern: string, host: string): boolean =>
@@ -64,22 +35,10 @@ export function hostnamesIntersect(listener: string, route: string): boolean {
   )
 }
 
-/** Returns the reason why a listener is invalid, or null if it is valid. */
-function validateListener(
-  { protocol, tls }: Listener,
-  namespace: string,
-  { secrets }: ClusterState,
-): ConditionFailure {
-  if (protocol !== 'HTTPS') return null
-  if (tls?.certificateRefs === undefined) return ['Invalid', 'tls.certificateRefs: Required value']
-  const missingRef = tls.certificateRefs.find((ref) => !secrets.has(keyOf({ namespace, ...ref })))
-  if (missingRef === undefined) return null
-  const key = keyOf({ namespace, ...missingRef })
-  return ['InvalidCertificateRef', `tls.certificateRefs[0]: Invalid value: "${key}": secret does not exist`]
-}
-
 const isParentGateway = ({ metadata }: Gateway, parent: ParentRef, route: HttpRoute): boolean =>
-  parent.name === metadata.name && (parent.namespace ?? route.metadata.namespace) === metadata.namespace
+  (parent.kind ?? 'Gateway') === 'Gateway' &&
+  parent.name === metadata.name &&
+  (parent.namespace ?? route.metadata.namespace) === metadata.namespace
 
 const REJECTION_MESSAGES = {
   NoMatchingParent: 'Listener is not found for this parent ref',
@@ -87,13 +46,14 @@ const REJECTION_MESSAGES = {
   NoMatchingListenerHostname: 'Listener hostname does not match the route hostnames',
 }
 
-/** Returns true if the listener accepts routes from the route's namespace. */
-function allowsRouteNamespace(
+/** Returns true if the listener accepts the route's kind and namespace. */
+function allowsRoute(
   { allowedRoutes }: Listener,
   gateway: Gateway,
   route: HttpRoute,
   namespaces: NamespaceLabels,
 ): boolean {
+  if (allowedRoutes?.kinds?.some(({ kind }) => kind === route.kind) === false) return false
   const { from = 'Same', selector } = allowedRoutes?.namespaces ?? {}
   const { namespace = 'default' } = route.metadata
   if (from === 'Selector')
@@ -115,7 +75,7 @@ function matchListeners(
   )
   if (referencedListeners.length === 0) return 'NoMatchingParent'
   const allowedListeners = referencedListeners.filter((listener) =>
-    allowsRouteNamespace(listener, gateway, route, namespaces),
+    allowsRoute(listener, gateway, route, namespaces),
   )
   if (allowedListeners.length === 0) return 'NotAllowedByListeners'
   const { hostnames = [''] } = route.spec
@@ -141,6 +101,15 @@ export function findAttachedListeners(
   return typeof result === 'string' ? [] : result
 }
 
+const UNRESOLVED_REASONS = ['InvalidCertificateRef', 'RefNotPermitted', 'InvalidRouteKinds']
+
+const PARTLY_ACCEPTED: Condition = {
+  type: 'Accepted',
+  status: 'True',
+  reason: 'ListenersNotValid',
+  message: 'Gateway has at least one valid listener',
+}
+
 export function buildGatewayStatus(
   gateway: Gateway,
   routes: readonly HttpRoute[],
@@ -153,19 +122,19 @@ export function buildGatewayStatus(
       findAttachedListeners(gateway, parent, route, clusterState.namespaces),
     ),
   )
-  const failures = listeners.map((listener) =>
-    validateListener(listener, gateway.metadata.namespace ?? 'default', clusterState),
-  )
+  const failures = listeners.map((listener) => validateListener(listener, gateway, clusterState))
   const hasValidListener = failures.includes(null)
   const invalidMessage = 'Gateway has no valid listeners'
   return {
     addresses: [{ type: 'IPAddress', value: address }],
     conditions: [
-      newCondition(
-        'Accepted',
-        'Gateway is accepted',
-        hasValidListener ? null : ['ListenersNotValid', invalidMessage],
-      ),
+      hasValidListener && failures.some((failure) => failure !== null)
+        ? PARTLY_ACCEPTED
+        : newCondition(
+            'Accepted',
+            'Gateway is accepted',
+            hasValidListener ? null : ['ListenersNotValid', invalidMessage],
+          ),
       newCondition(
         'Programmed',
         'Gateway is programmed',
@@ -185,53 +154,51 @@ export function buildGatewayStatus(
             'Listener is programmed',
             failure === null ? null : ['Invalid', failure[1]],
           ),
-          newCondition('ResolvedRefs', 'All references are resolved', failure),
+          newCondition(
+            'ResolvedRefs',
+            'All references are resolved',
+            UNRESOLVED_REASONS.includes(failure?.[0] ?? '') ? failure : null,
+          ),
         ],
       }
     }),
   }
 }
 
-/**
- * Returns true if the backend Service is in the route's namespace, or if a ReferenceGrant allows the
- * reference.
- */
-export function isBackendRefAllowed(
-  { metadata }: HttpRoute,
-  { namespace = metadata.namespace, name }: BackendRef,
-  grants: readonly ReferenceGrant[],
-): boolean {
-  const matchesRoute = (from: ReferenceGrant['spec']['from'][number]): boolean =>
-    from.kind === 'HTTPRoute' && from.namespace === (metadata.namespace ?? 'default')
-  return (
-    namespace === metadata.namespace ||
-    grants.some(
-      ({ metadata: grantMetadata, spec: { from, to } }) =>
-        grantMetadata.namespace === namespace &&
-        from.some(matchesRoute) &&
-        to.some((target) => target.kind === 'Service' && (target.name ?? name) === name),
-    )
-  )
-}
-
-/**
- * Returns the failure for the first backend Service that is not permitted or doesn't exist, or null if all
- * references resolve.
- */
-function validateBackendRefs(route: HttpRoute, { services, grants }: ClusterState): ConditionFailure {
+/** Returns the failure of the first backend reference that doesn't resolve. */
+function validateBackendRefs(route: HttpRoute, clusterState: ClusterState): ConditionFailure {
   for (const [i, { backendRefs = [] }] of (route.spec.rules ?? []).entries())
     for (const [k, backend] of backendRefs.entries()) {
-      const { namespace = route.metadata.namespace, name } = backend
-      const fieldPath = `spec.rules[${i}].backendRefs[${k}]`
-      const key = keyOf({ namespace, name })
-      if (!isBackendRefAllowed(route, backend, grants))
-        return [
-          'RefNotPermitted',
-          `${fieldPath}.namespace: Forbidden: Backend ref to Service ${key} not permitted by any ReferenceGrant`,
-        ]
-      if (!services.has(key)) return ['BackendNotFound', `${fieldPath}.name: Not found: "${name}"`]
+      const failure = validateBackendRef(backend, route, clusterState, `spec.rules[${i}].backendRefs[${k}]`)
+      if (failure !== null) return failure
     }
   return null
+}
+
+/** Returns the `Accepted` condition, followed by `PartiallyInvalid` if only some rules are dropped. */
+function buildAcceptance(
+  route: HttpRoute,
+  parent: ParentRef,
+  gateway: Gateway,
+  clusterState: ClusterState,
+): readonly Condition[] {
+  const accepted = (failure: ConditionFailure): Condition =>
+    newCondition('Accepted', 'The route is accepted', failure)
+  const result = matchListeners(gateway, parent, route, clusterState.namespaces)
+  if (typeof result === 'string') return [accepted([result, REJECTION_MESSAGES[result]])]
+  if (result.every((listener) => validateListener(listener, gateway, clusterState) !== null))
+    return [accepted(['InvalidListener', 'Listener is invalid for this parent ref'])]
+  const ruleErrors = (route.spec.rules ?? []).map(findRuleError)
+  const details = ruleErrors
+    .flatMap((error, i) => (error === null ? [] : `spec.rules[${i}].${error}`))
+    .join(', ')
+  if (details === '') return [accepted(null)]
+  const reason = 'UnsupportedValue'
+  if (!ruleErrors.includes(null)) return [accepted([reason, `All rules are invalid: ${details}`])]
+  return [
+    accepted(null),
+    { type: 'PartiallyInvalid', status: 'True', reason, message: `Dropped Rule(s): ${details}` },
+  ]
 }
 
 /** Builds the status of an HTTPRoute. It lists only the parent Gateways that this controller manages. */
@@ -248,10 +215,8 @@ export function buildRouteStatus(
   const parents = (route.spec.parentRefs ?? []).flatMap((parentRef) => {
     const gateway = gateways.find((candidate) => isParentGateway(candidate, parentRef, route))
     if (gateway === undefined) return []
-    const result = matchListeners(gateway, parentRef, route, clusterState.namespaces)
-    const failure = typeof result === 'string' ? ([result, REJECTION_MESSAGES[result]] as const) : null
-    const accepted = newCondition('Accepted', 'The route is accepted', failure)
-    return [{ parentRef, controllerName: CONTROLLER_NAME, conditions: [accepted, resolvedRefs] }]
+    const conditions = [...buildAcceptance(route, parentRef, gateway, clusterState), resolvedRefs]
+    return [{ parentRef, controllerName: CONTROLLER_NAME, conditions }]
   })
   return { parents }
 }

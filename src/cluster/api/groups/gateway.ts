@@ -1,8 +1,24 @@
 // Gateway API types, limited to the fields that the gateway reads.
-import type { LabelSelector, ObjectMeta } from '../../api/objects.ts'
+import type { KubeObject, LabelSelector } from '../objects.ts'
+import { resourceRef } from '../resources.ts'
 
-export const GATEWAY_API_PATH = '/apis/gateway.networking.k8s.io/v1'
-export const REFERENCE_GRANTS_PATH = '/apis/gateway.networking.k8s.io/v1beta1/referencegrants'
+export const GATEWAY_GROUP = 'gateway.networking.k8s.io'
+export const GATEWAY_CLASSES = resourceRef<GatewayClass>(
+  GATEWAY_GROUP,
+  'gatewayclasses',
+  'GatewayClass',
+  false,
+)
+export const GATEWAYS = resourceRef<Gateway>(GATEWAY_GROUP, 'gateways', 'Gateway')
+export const HTTP_ROUTES = resourceRef<HttpRoute>(GATEWAY_GROUP, 'httproutes', 'HTTPRoute')
+export const REFERENCE_GRANTS = resourceRef<ReferenceGrant>(
+  GATEWAY_GROUP,
+  'referencegrants',
+  'ReferenceGrant',
+  true,
+  'v1beta1',
+)
+
 /** A GatewayClass is handled by this controller if its `spec.controllerName` has this value. */
 export const CONTROLLER_NAME = 'gateway.nginx.org/nginx-gateway-controller'
 
@@ -13,9 +29,15 @@ export interface Condition {
   readonly message: string
 }
 
-export interface GatewayClass {
-  readonly metadata: ObjectMeta
+export interface GatewayClass extends KubeObject {
   readonly spec: { readonly controllerName: string }
+}
+
+export interface ObjectReference {
+  readonly group?: string
+  readonly kind?: string
+  readonly name: string
+  readonly namespace?: string
 }
 
 export interface Listener {
@@ -24,9 +46,11 @@ export interface Listener {
   readonly protocol: string
   readonly hostname?: string
   readonly tls?: {
-    readonly certificateRefs?: readonly { readonly name: string; readonly namespace?: string }[]
+    readonly mode?: string
+    readonly certificateRefs?: readonly ObjectReference[]
   }
   readonly allowedRoutes?: {
+    readonly kinds?: readonly { readonly kind: string }[]
     readonly namespaces?: {
       readonly from?: 'All' | 'Same' | 'Selector'
       /** Selects namespaces by label when `from` is `Selector`. */
@@ -35,14 +59,12 @@ export interface Listener {
   }
 }
 
-export interface Gateway {
-  readonly metadata: ObjectMeta
+export interface Gateway extends KubeObject {
   readonly spec: { readonly gatewayClassName: string; readonly listeners?: readonly Listener[] }
 }
 
-/** Allows routes in other namespaces to reference Services in the grant's namespace. */
-export interface ReferenceGrant {
-  readonly metadata: ObjectMeta
+/** Allows objects in other namespaces to reference Services or Secrets in the grant's namespace. */
+export interface ReferenceGrant extends KubeObject {
   readonly spec: {
     readonly from: readonly { readonly group: string; readonly kind: string; readonly namespace: string }[]
     /** An entry without a name covers all objects of its kind. */
@@ -50,16 +72,21 @@ export interface ReferenceGrant {
   }
 }
 
-export interface ParentRef {
-  readonly name: string
-  readonly namespace?: string
+export interface ParentRef extends ObjectReference {
   readonly sectionName?: string
   readonly port?: number
 }
 
+interface ValueMatch {
+  readonly type?: 'Exact' | 'RegularExpression'
+  readonly name: string
+  readonly value: string
+}
+
 export interface HttpRouteMatch {
   readonly path?: { readonly type?: 'Exact' | 'PathPrefix' | 'RegularExpression'; readonly value?: string }
-  readonly headers?: readonly { readonly name: string; readonly value: string }[]
+  readonly headers?: readonly ValueMatch[]
+  readonly queryParams?: readonly ValueMatch[]
   readonly method?: string
 }
 
@@ -86,9 +113,7 @@ export interface HttpRouteFilter {
   }
 }
 
-export interface BackendRef {
-  readonly name: string
-  readonly namespace?: string
+export interface BackendRef extends ObjectReference {
   readonly port?: number
   readonly weight?: number
 }
@@ -99,8 +124,7 @@ export interface RouteRule {
   readonly backendRefs?: readonly BackendRef[]
 }
 
-export interface HttpRoute {
-  readonly metadata: ObjectMeta
+export interface HttpRoute extends KubeObject {
   readonly spec: {
     readonly parentRefs?: readonly ParentRef[]
     readonly hostnames?: readonly string[]
@@ -122,8 +146,12 @@ export interface RoutingRule {
 
 /** The configuration of the gateway's server. */
 export interface GatewayRules {
-  /** The ports of all listeners. */
-  readonly ports: readonly number[]
+  /** The valid listeners, most specific host first. `secret` is the `namespace/name` of an HTTPS certificate. */
+  readonly listeners: readonly {
+    readonly port: number
+    readonly host: string
+    readonly secret: string | null
+  }[]
   /** The rules in order of precedence. */
   readonly rules: readonly RoutingRule[]
 }
