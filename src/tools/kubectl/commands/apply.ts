@@ -99,6 +99,10 @@ function* applyManifest(invocation: Invocation, manifest: Manifest, silent: bool
     )
   const reportResult = function* (result: JsonObject, operation: string): Task<JsonObject> {
     const typedResult = withTypeMeta(target.type, result)
+    if (getString(result, 'metadata', 'deletionTimestamp') !== '' && !isClientDryRun(invocation))
+      yield* printError(
+        `Warning: Detected changes to resource ${target.name} which is currently being deleted.\n`,
+      )
     if (!silent) yield* createResultPrinter(invocation)(typedResult, operation)
     return typedResult
   }
