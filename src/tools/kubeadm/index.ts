@@ -148,7 +148,7 @@ export const kubeadm: LongProgram = function* (run) {
     if (ignored.length > 0) yield* run.streams.stderr.write(formatIgnoredFlags(ignored))
     const task = command.run({ ...run, args }, yield* getInstalledVersion('kubeadm'))
     // kubeadm uses admin.conf rather than the user's kubeconfig.
-    return yield* withIdentity(ADMINISTRATOR, task)
+    return yield* withIdentity(ADMINISTRATOR, task, (text) => run.streams.stderr.write(text))
   } catch (error) {
     if (!(error instanceof CommandFailure || error instanceof FatalError)) throw error
     yield* run.streams.stderr.write(error instanceof FatalError ? `${error.message}\n` : error.stderr)

@@ -4,7 +4,7 @@
 
 import { editDistance } from '../../cluster/api/edit-distance.ts'
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
-import type { ApiResult, RequestEffect } from '../../cluster/client/index.ts'
+import type { RequestEffect } from '../../cluster/client/index.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { getOwn } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
@@ -45,27 +45,12 @@ const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = {
 /** Runs a kubectl command line and returns its exit code. */
 export function* runKubectl(line: KubectlCommandLine): Task<number> {
   try {
-    yield* printWarnings(dispatch(line))
+    yield* dispatch(line)
     return 0
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     if (error.stderr !== '') yield* printError(error.stderr)
     return error.exitCode
-  }
-}
-
-/** Runs a task and prints each distinct server warning once. */
-function* printWarnings(task: Task<void>): Task<void> {
-  const reported = new Set<string>()
-  for (let next = task.next(); next.done !== true; ) {
-    const result = yield next.value
-    if (next.value.effect === 'request')
-      for (const warning of (result as ApiResult<unknown>).warnings ?? []) {
-        if (reported.has(warning)) continue
-        reported.add(warning)
-        yield* printError(`Warning: ${warning}\n`)
-      }
-    next = task.next(result)
   }
 }
 

@@ -1,10 +1,11 @@
-// Attaches a program's credentials to its API requests. The identity belongs to the program rather than to the
-// command line, because the programs of a pipeline take turns in one task.
+// Attaches a program's credentials to its API requests, and prints the warnings in the responses. Both belong
+// to the program rather than to the command line, because the programs of a pipeline take turns in one task.
 
-import type { RequestEffect } from '../../cluster/client/index.ts'
+import type { ApiResult, RequestEffect } from '../../cluster/client/index.ts'
 import { assert } from '../../simulator/assert.ts'
 import type { AllEffect, Effect, Task } from '../../simulator/task.ts'
 import type { ComputerEffect } from './effects.ts'
+import { printError } from './effects.ts'
 
 /** The headers with a client's credentials, and with the user that it impersonates. */
 export type Identity = Readonly<Record<string, string>>
@@ -32,11 +33,35 @@ export function assertIdentified<E extends ApiEffect>(effect: E): asserts effect
   assert('isIdentified' in effect, `the request for ${effect.path} was made outside withIdentity`)
 }
 
-/** Runs `task`, and sends its API requests as `identity`. A nested program keeps its own identity. */
-export function* withIdentity<R>(identity: Identity, task: Task<R>): Task<R> {
+/**
+ * Runs `task`, sends its API requests as `identity`, and prints each distinct server warning once. No request
+ * can bypass this function, so no client can drop a warning. A nested program keeps its own identity.
+ * @param writeStderr for a program that writes to its streams instead of using `redirectOutput`
+ */
+export function* withIdentity<R>(
+  identity: Identity,
+  task: Task<R>,
+  writeStderr: (text: string) => Task<void> = printError,
+): Task<R> {
+  const printedWarnings = new Set<string>()
   let next = task.next()
-  while (!next.done) next = task.next(yield identify(next.value, identity))
+  while (!next.done) {
+    const result = yield identify(next.value, identity)
+    for (const warning of listWarnings(next.value, result)) {
+      if (!printedWarnings.has(warning)) yield* writeStderr(`Warning: ${warning}\n`)
+      printedWarnings.add(warning)
+    }
+    next = task.next(result)
+  }
   return next.value
+}
+
+/** Omits the warnings for a nested program, which prints them itself. */
+function listWarnings(effect: Effect, result: unknown): readonly string[] {
+  if (effect.effect === 'all')
+    return (effect as AllEffect).effects.flatMap((child, i) => listWarnings(child, (result as unknown[])[i]))
+  if (effect.effect !== 'request' || 'isIdentified' in effect) return []
+  return (result as ApiResult<unknown>).warnings ?? []
 }
 
 function identify(effect: Effect, identity: Identity): Effect | AllEffect | Identified<ApiEffect> {
