@@ -83,3 +83,47 @@ test('a repository serves any chart version up to the latest', () => {
   expect(getChartLabel('1.0.0')).toContain('argo-cd-1.0.0')
   expect(type('helm template cd argo/argo-cd --version 99.0.0').stderr).toContain('no chart version found')
 })
+
+test.each(['install', 'upgrade --install'])(
+  '%s adopts the objects of a release whose Secret is lost',
+  (verb) => {
+    type('helm install lost web; kubectl delete secret -l name=lost; kubectl delete service lost-web')
+    const uid = stdoutOf('kubectl get deploy lost-web -o jsonpath={.metadata.uid}')
+    expect(stdoutOf(`helm ${verb} lost web --set replicaCount=2`)).toContain(
+      'STATUS: deployed\nREVISION: 1\n',
+    )
+    expect(stdoutOf('kubectl get deploy lost-web -o jsonpath={.metadata.uid}/{.spec.replicas}')).toBe(
+      `${uid}/2`,
+    )
+    expect(type('kubectl get service lost-web && helm uninstall lost').exitCode).toBe(0)
+  },
+)
+
+/** Returns the flag that makes Helm act as the user. */
+function grant(user: string, verbs: string, resources: string): string {
+  type(`kubectl create role ${user} --verb=${verbs} --resource=${resources}`)
+  type(`kubectl create rolebinding ${user} --role=${user} --user=${user}; sleep 1`)
+  return `--kube-as-user=${user}`
+}
+
+// The next two tests expect the results of Helm 3.17 against a real kube-apiserver.
+test('without permission to update Secrets, install succeeds but stays pending, and upgrade fails', () => {
+  const asUser = grant('creator', 'get,list,create,patch', 'secrets,sa,svc,deploy')
+  expect(type(`helm install stuck web ${asUser}`)).toEqual({
+    stdout: expect.stringContaining('STATUS: deployed'),
+    stderr: '',
+    exitCode: 0,
+  })
+  expect(stdoutOf('helm status stuck')).toContain('STATUS: pending-install')
+  type('helm install working web')
+  expect(type(`helm upgrade working web ${asUser}`).stderr).toContain('working.v2" is forbidden')
+  expect(type(`helm rollback working 1 ${asUser}`).stderr).toContain('working.v3" is forbidden')
+})
+
+test('without access to the objects, install and uninstall fail', () => {
+  const asUser = grant('keeper', 'get,list,create,update,delete', 'secrets')
+  expect(type(`helm install guarded web ${asUser}`).stderr).toContain('could not get information about')
+  type('helm install guarded web')
+  expect(type(`helm uninstall guarded ${asUser}`).stderr).toBe('Error: failed to delete release: guarded\n')
+  expect(stdoutOf('helm status guarded')).toContain('STATUS: uninstalling')
+})

@@ -33,6 +33,7 @@ import {
   getRelease,
   listStoredReleases,
   NOT_FOUND,
+  recordRelease,
   toStoredChart,
   updateRelease,
 } from './release.ts'
@@ -125,7 +126,10 @@ export function* install(name: string, chart: Chart, config: GoMap, options: Ins
     'unable to build kubernetes objects from release manifest',
     buildResources(release.manifest, release),
   )
-  yield* withErrorPrefix('Unable to continue with install', checkOwnership(resources, release))
+  const adoptedResources = yield* withErrorPrefix(
+    'Unable to continue with install',
+    checkOwnership(resources, release),
+  )
   if (dryRun !== null) return withStatus(release, 'pending-install', 'Dry run complete')
   if (options.createNamespace) yield* createNamespace(namespace)
   yield* createRelease(withStatus(release, 'pending-install', 'Initial install underway'))
@@ -133,15 +137,18 @@ export function* install(name: string, chart: Chart, config: GoMap, options: Ins
     release,
     'install',
     options,
-    () => createResources(resources),
+    () =>
+      adoptedResources.length === 0
+        ? createResources(resources)
+        : updateResources(adoptedResources, resources),
     resources,
   )
   if (problem === null) {
     const installed = withStatus(result, 'deployed', options.description || 'Install complete')
-    yield* updateRelease(installed)
+    yield* recordRelease(installed)
     return installed
   }
-  yield* updateRelease(withStatus(result, 'failed', `Release ${JSON.stringify(name)} failed: ${problem}`))
+  yield* recordRelease(withStatus(result, 'failed', `Release ${JSON.stringify(name)} failed: ${problem}`))
   if (!options.isAtomic) throw new HelmError(problem)
   yield* uninstall(name, { ...options, keepHistory: false, propagation: 'Background' })
   throw new HelmError(`release ${name} failed, and has been uninstalled due to atomic being set: ${problem}`)
@@ -268,12 +275,12 @@ export function* upgrade(
     targetResources,
   )
   if (problem === null) {
-    if (current.status !== 'superseded') yield* updateRelease({ ...current, status: 'superseded' })
+    if (current.status !== 'superseded') yield* recordRelease({ ...current, status: 'superseded' })
     const upgraded = withStatus(result, 'deployed', options.description || 'Upgrade complete')
     yield* updateRelease(upgraded)
     return upgraded
   }
-  yield* updateRelease(withStatus(result, 'failed', `Upgrade ${JSON.stringify(name)} failed: ${problem}`))
+  yield* recordRelease(withStatus(result, 'failed', `Upgrade ${JSON.stringify(name)} failed: ${problem}`))
   if (!options.isAtomic) throw new HelmError(problem)
   yield* rollback(name, current.version, { ...options, isAtomic: false, wait: true })
   throw new HelmError(`release ${name} failed, and has been rolled back due to atomic being set: ${problem}`)
@@ -333,12 +340,12 @@ export function* rollback(name: string, version: number, options: ActionOptions)
     targetResources,
   )
   if (problem !== null) {
-    yield* updateRelease({ ...last, status: 'superseded' })
-    yield* updateRelease(withStatus(result, 'failed', `Rollback ${JSON.stringify(name)} failed: ${problem}`))
+    yield* recordRelease({ ...last, status: 'superseded' })
+    yield* recordRelease(withStatus(result, 'failed', `Rollback ${JSON.stringify(name)} failed: ${problem}`))
     throw new HelmError(options.wait ? `release ${name} failed: ${problem}` : problem)
   }
   for (const revision of history)
-    if (revision.status === 'deployed') yield* updateRelease({ ...revision, status: 'superseded' })
+    if (revision.status === 'deployed') yield* recordRelease({ ...revision, status: 'superseded' })
   yield* updateRelease({ ...result, status: 'deployed' })
 }
 
@@ -367,17 +374,18 @@ export function* uninstall(name: string, options: UninstallOptions): Task<readon
     if (problem !== null) throw new HelmError(problem)
   }
   yield* execHooks('pre-delete')
-  yield* updateRelease(current)
+  yield* recordRelease(current)
   const resources = yield* buildResources(last.manifest, last)
   const installRankOf = ({ type }: Resource): number => INSTALL_ORDER.indexOf(type.kind)
   const resourcesToDelete = resources
     .filter((resource) => !hasKeepPolicy(resource))
     .toSorted((a, b) => installRankOf(b) - installRankOf(a))
-  yield* deleteResources(resourcesToDelete, options.propagation)
+  if (!(yield* deleteResources(resourcesToDelete, options.propagation)))
+    throw new HelmError(`failed to delete release: ${name}`)
   if (options.wait) yield* waitUntilDeleted(resourcesToDelete, options.timeout)
   yield* execHooks('post-delete')
   if (options.keepHistory)
-    yield* updateRelease(withStatus(current, 'uninstalled', options.description || 'Uninstallation complete'))
+    yield* recordRelease(withStatus(current, 'uninstalled', options.description || 'Uninstallation complete'))
   else for (const release of history) yield* deleteRelease(release)
   return resources.filter(hasKeepPolicy)
 }

@@ -7,7 +7,7 @@ import { now } from '../../shared/effects.ts'
 import { HelmError } from '../errors.ts'
 import { buildResources, createResources, deleteResources } from './objects.ts'
 import type { Release, ReleaseHook } from './release.ts'
-import { updateRelease } from './release.ts'
+import { recordRelease } from './release.ts'
 import { waitUntilCompleted, waitUntilDeleted } from './wait.ts'
 
 type HookDeletePolicy = 'before-hook-creation' | 'hook-failed' | 'hook-succeeded'
@@ -45,7 +45,7 @@ export function* runHooks(release: Release, event: string, timeout: string): Tas
         other.path === hook.path && other.name === hook.name ? { ...other, ...change } : other,
       ),
     }
-    yield* updateRelease(current)
+    yield* recordRelease(current)
   }
   for (const hook of executingHooks) {
     if (shouldDeleteHook(hook, 'before-hook-creation')) yield* deleteHook(hook, release, timeout)

@@ -3,7 +3,7 @@
 import { CONTENT_MERGE_PATCH, CONTENT_STRATEGIC_MERGE_PATCH } from '../../../cluster/api/http.ts'
 import { getStructFields } from '../../../cluster/api/schema/schema.ts'
 import type { FailureStatus } from '../../../cluster/client/index.ts'
-import { api } from '../../../cluster/client/index.ts'
+import { api, failedWith } from '../../../cluster/client/index.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import { isJsonArray, isJsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
@@ -88,13 +88,22 @@ const keyOf = ({ type, namespace, name }: Target): string =>
   `${type.group}/${type.kind}/${namespace ?? ''}/${name}`
 
 /**
- * Checks that the objects that already exist belong to this release.
- * @throws {HelmError} if an object is unmanaged or belongs to another release
+ * Returns the resources whose objects already exist and belong to this release, which adopts them.
+ * @throws {HelmError} if an object is unreadable, unmanaged or belongs to another release
  */
-export function* checkOwnership(resources: readonly Resource[], { name, namespace }: Owner): Task<void> {
+export function* checkOwnership(
+  resources: readonly Resource[],
+  { name, namespace }: Owner,
+): Task<readonly Resource[]> {
+  const adoptedResources: Resource[] = []
   for (const resource of resources) {
     const existing = yield* api.get(resource.type, resource.namespace, resource.name)
-    if (!existing.ok) continue
+    if (failedWith(existing, 'NotFound')) continue
+    const subject = `${resource.type.kind} "${resource.name}" in namespace "${resource.namespace ?? ''}"`
+    if (!existing.ok)
+      throw new HelmError(
+        `could not get information about the resource ${subject}: ${statusMessageOf(existing.status)}`,
+      )
     const metadata = getMap(asJsonObject(existing.object), 'metadata')
     const problems = [
       ['label', MANAGED_BY, 'Helm', getString(metadata, 'labels', MANAGED_BY)],
@@ -110,9 +119,11 @@ export function* checkOwnership(resources: readonly Resource[], { name, namespac
     })
     if (problems.length > 0)
       throw new HelmError(
-        `${resource.type.kind} "${resource.name}" in namespace "${resource.namespace ?? ''}" exists and cannot be imported into the current release: invalid ownership metadata${problems.join('')}`,
+        `${subject} exists and cannot be imported into the current release: invalid ownership metadata${problems.join('')}`,
       )
+    adoptedResources.push(resource)
   }
+  return adoptedResources
 }
 
 /** Joins errors in the format of hashicorp/go-multierror, as Helm does. */
@@ -177,11 +188,15 @@ function* patchResource(resource: Resource, before: JsonObject, current: JsonObj
 export const hasKeepPolicy = ({ object }: Resource): boolean =>
   getString(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
 
-/** Deletes the objects and ignores errors, such as NotFound. */
+/** Tries to delete every object. Returns false if a deletion failed for a reason other than NotFound. */
 export function* deleteResources(
   resources: readonly Resource[],
   propagationPolicy: 'Background' | 'Foreground' | 'Orphan' = 'Background',
-): Task<void> {
-  for (const { type, namespace, name } of resources)
-    yield* api.delete(type, namespace, name, { propagationPolicy })
+): Task<boolean> {
+  let hasSucceeded = true
+  for (const { type, namespace, name } of resources) {
+    const deleted = yield* api.delete(type, namespace, name, { propagationPolicy })
+    hasSucceeded &&= deleted.ok || failedWith(deleted, 'NotFound')
+  }
+  return hasSucceeded
 }

@@ -184,6 +184,7 @@ export function* createRelease(release: Release): Task<void> {
   )
 }
 
+/** @throws {HelmError} if the apiserver rejects the update */
 export function* updateRelease(release: Release): Task<void> {
   const type = yield* findType('secrets')
   const path = resourcePath(type, release.namespace, secretName(release))
@@ -193,6 +194,15 @@ export function* updateRelease(release: Release): Task<void> {
     }),
     'update: failed to update',
   )
+}
+
+/** Like `updateRelease`, but ignores a failure, which Helm only writes to its debug log. */
+export function* recordRelease(release: Release): Task<void> {
+  try {
+    yield* updateRelease(release)
+  } catch (error) {
+    if (!(error instanceof HelmError)) throw error
+  }
 }
 
 export function* deleteRelease(release: Release): Task<void> {
