@@ -3,11 +3,13 @@
 import { isDNS1123Subdomain } from '../../../cluster/api/formats/name-formats.ts'
 import { joinPath } from '../../../linux/files/files.ts'
 import { step } from '../../../linux/shell/system.ts'
+import type { Json } from '../../../simulator/json.ts'
+import { isJsonObject } from '../../../simulator/json.ts'
 import { micros } from '../../../simulator/micros.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { YamlReadError } from '../../shared/bounded-yaml.ts'
 import { print } from '../../shared/effects.ts'
-import { getString } from '../../shared/fields.ts'
+import { getArray, getMap, getString } from '../../shared/fields.ts'
 import { flag } from '../../shared/flags.ts'
 import { DEFAULT_CAPABILITIES } from '../capabilities.ts'
 import type { Chart, ChartFile } from '../chart/chart.ts'
@@ -80,12 +82,35 @@ function lintChart(files: readonly ChartFile[], userValues: GoMap, chartDir: str
       ['ERROR', `: unable to load chart\n\t${error.message}`],
     ]
   }
-  const missing = findMissingDependencies(chart)
-  const dependencyFindings: readonly Finding[] =
-    missing.length === 0
+  return [...findings, ...lintTemplates(chart, userValues), ...lintDependencies(chart, chartDir)]
+}
+
+function lintDependencies(chart: Chart, chartDir: string): readonly Finding[] {
+  const declaredNames = getArray(chart.metadata, 'dependencies').map((entry) => getString(entry, 'name'))
+  const undeclaredNames = chart.dependencies
+    .map(({ name }) => name)
+    .filter((name) => !declaredNames.includes(name))
+  const report = (level: Severity, part: string, names: readonly string[]): readonly Finding[] =>
+    names.length === 0
       ? []
-      : [['WARNING', `${chartDir}: chart directory is missing these dependencies: ${missing.join(',')}`]]
-  return [...findings, ...lintTemplates(chart, userValues), ...dependencyFindings]
+      : [[level, `${chartDir}: chart ${part} is missing these dependencies: ${names.join(',')}`]]
+  return [
+    ...report('ERROR', 'metadata', undeclaredNames),
+    ...report('WARNING', 'directory', findMissingDependencies(chart)),
+  ]
+}
+
+const isUrl = (text: string): boolean => /^[a-z]+:\/\//.test(text)
+
+/** Returns the name of the Go type that a YAML scalar decodes to. */
+const goTypeOf = (value: Json): string =>
+  typeof value === 'number' ? 'float64' : (typeof value).replace('boolean', 'bool')
+
+function findMaintainerError(maintainer: Json): string | undefined {
+  const [name, email = '', url = ''] = ['name', 'email', 'url'].map((field) => getString(maintainer, field))
+  if (name === '') return 'each maintainer requires a name'
+  if (email !== '' && !email.includes('@')) return `invalid email '${email}' for maintainer '${name}'`
+  return url === '' || url.includes('.') ? undefined : `invalid url '${url}' for maintainer '${name}'`
 }
 
 function lintChartfile(files: readonly ChartFile[]): readonly Finding[] {
@@ -104,8 +129,26 @@ function lintChartfile(files: readonly ChartFile[]): readonly Finding[] {
     addError(`apiVersion '${apiVersion}' is not valid. The value must be either "v1" or "v2"`)
   if (version === '') addError('version is required')
   else if (parseVersion(version ?? '') === undefined) addError(`version '${version}' is not a valid SemVer`)
+  for (const field of ['version', 'appVersion']) {
+    const value = getMap(metadata)[field] ?? ''
+    if (typeof value !== 'string')
+      addError(`${field} should be of type string but it's of type ${goTypeOf(value)}`)
+  }
+  const [maintainerError] = getArray(metadata, 'maintainers').flatMap(
+    (entry) => findMaintainerError(entry) ?? [],
+  )
+  if (maintainerError !== undefined) addError(maintainerError)
+  const invalidSource = getArray(metadata, 'sources').find((url) => typeof url === 'string' && !isUrl(url))
+  if (invalidSource !== undefined) addError(`invalid source URL '${invalidSource}'`)
   if (icon === '') findings.push(['INFO', 'Chart.yaml: icon is recommended'])
-  else if (!/^[a-z]+:\/\//.test(icon ?? '')) addError(`invalid icon URL '${icon}'`)
+  else if (!isUrl(icon ?? '')) addError(`invalid icon URL '${icon}'`)
+  if (apiVersion === 'v2') return findings
+  if (getString(metadata, 'type') !== '')
+    addError(`chart type is not valid in apiVersion '${apiVersion}'. It is valid in apiVersion 'v2'`)
+  if (getArray(metadata, 'dependencies').length > 0)
+    addError(
+      `dependencies are not valid in the Chart file with apiVersion '${apiVersion}'. They are valid in apiVersion 'v2'`,
+    )
   return findings
 }
 
@@ -151,6 +194,14 @@ function lintTemplates(chart: Chart, userValues: GoMap): readonly Finding[] {
     return [['ERROR', `templates/: ${error.message}`]]
   }
   return chart.templates.flatMap(({ name }): readonly Finding[] => {
+    const extension = /\.[^./]*$/.exec(name)?.[0] ?? ''
+    if (!['.yaml', '.yml', '.tpl', '.txt'].includes(extension))
+      return [
+        [
+          'ERROR',
+          `${name}: file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`,
+        ],
+      ]
     const content = files.get(`${chart.name}/${name}`) ?? ''
     if (!/\.ya?ml$/.test(name) || content.trim() === '') return []
     const problem = splitDocuments(content)
@@ -164,6 +215,12 @@ function lintTemplates(chart: Chart, userValues: GoMap): readonly Finding[] {
 function lintObject(file: string, document: string): readonly Finding[] {
   const object = unmarshalYaml(document)
   if (object === null) return []
+  if (!isJsonObject(object)) {
+    const reason = `json: cannot unmarshal ${Array.isArray(object) ? 'array' : typeof object} into Go value of type rules.K8sYamlStruct`
+    return [
+      ['ERROR', `${file}: unable to parse YAML: error unmarshaling JSON: while decoding JSON: ${reason}`],
+    ]
+  }
   const [version, kind, name] = [
     getString(object, 'apiVersion'),
     getString(object, 'kind'),
