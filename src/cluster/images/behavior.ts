@@ -28,8 +28,8 @@ import { isStandardNginx, validateNginxConfig } from './nginx-validation.ts'
 import { checkRequiredEnv, readsEnvironment } from './required-env.ts'
 import { CLIENT_ENTRYPOINTS, ENTRYPOINTS, isDefaultServerCommand, isKnownProgram } from './servers.ts'
 import type { LogLine } from './startup-logs.ts'
-import { buildNginxBindFailureLog, getStartupLog } from './startup-logs.ts'
-import { isStubImage, stubNotice } from './stubs.ts'
+import { buildNginxBindFailureLog } from './startup-logs.ts'
+import { getDefaultLog } from './stubs.ts'
 
 /** A usage value that applies from `afterSeconds` after the process starts. */
 export interface UsageStep {
@@ -447,10 +447,10 @@ function resolveDefaultRun(
   const errorLines = container.command === undefined ? checkRequiredEnv(name, container) : null
   if (errorLines !== null)
     return { runSeconds: 0.5, exitCode: 1, log: errorLines.map((line) => ({ afterSeconds: 0.4, line })) }
+  const log = getDefaultLog(container.image ?? '')
   // An unknown image in a Job or an init container completes after a short time.
   if (container.ends === true && findCatalogProfile(name) === undefined)
-    return { runSeconds: 2, exitCode: 0, log: [] }
-  const log = isStubImage(name) ? toLogLines(stubNotice(name)) : getStartupLog(name)
+    return { runSeconds: 2, exitCode: 0, log }
   return { runSeconds: role === 'job' ? runSeconds : null, exitCode: 0, log }
 }
 

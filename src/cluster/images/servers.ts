@@ -176,7 +176,7 @@ const python: LongProgram = function* (run) {
     yield* run.streams.stdout.write('Python 3.14.2\n')
     return 0
   }
-  return yield* runUnknownProgram(run.name, run.isLast)
+  return yield* runUnknownProgram(run.name, run.isLast, run.streams)
 }
 
 /** Supports the Job example in the Kubernetes documentation, which computes pi with Perl. */

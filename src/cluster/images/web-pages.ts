@@ -4,12 +4,13 @@
 import type { Files } from '../../linux/files/files.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import type { ListenerContent } from '../../linux/shell/system.ts'
+import { stubNotice } from '../../linux/shell/unknown-program.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { getOwn, isJsonObject, parseJson } from '../../simulator/json.ts'
 import { parseImage } from './image-reference.ts'
 import type { ProxiedRequest } from './nginx-configuration.ts'
 import { hasTls, routeNginxRequest, supportsTlsVersion } from './nginx-configuration.ts'
-import { isStubImage, stubNotice } from './stubs.ts'
+import { isStubImage } from './stubs.ts'
 
 /** The properties of a container that its HTTP responses depend on. */
 export interface WebServer {

@@ -1,10 +1,10 @@
 // The official WordPress image connects to its database for each page. Only that connection is modeled; the pages are stubs.
 
 import type { DatabaseQuery } from '../../linux/shell/programs/databases/protocol.ts'
+import { stubNotice } from '../../linux/shell/unknown-program.ts'
 import type { NetworkRequest, NetworkResponse } from '../../linux/sockets/requests.ts'
 import { isJsonObject, parseJson } from '../../simulator/json.ts'
 import { parseImage } from './image-reference.ts'
-import { stubNotice } from './stubs.ts'
 
 /** Before 5.7, the entrypoint logged in as root by default and created the database. */
 const LEGACY_TAG = /^(?:4|5\.[0-6])\b/

@@ -155,7 +155,8 @@ function* runProgram(
   )
   const runAsProcess = (run: (pid?: number) => Task<number>): Task<number> =>
     hasPids ? runInForeground(words, replacesProcess, run) : run()
-  const runAsUnknown = (): Task<number> => runAsProcess(() => runUnknownProgram(name, shell.isLastCommand))
+  const runAsUnknown = (): Task<number> =>
+    runAsProcess(() => runUnknownProgram(name, shell.isLastCommand, streams))
   if (lookup.kind === 'script') {
     const shebang = /^#![ \t]*(\S+)[ \t]*(.*)/.exec(lookup.text)
     const defaultInterpreter = shell.dialect === 'bash' ? 'bash' : 'sh'
