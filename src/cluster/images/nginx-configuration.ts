@@ -62,10 +62,15 @@ function parseConfig(files: Files, path: string, depth = 0): readonly Directive[
 const findDirectives = (directives: readonly Directive[], name: string): readonly Directive[] =>
   directives.filter((directive) => directive.name === name)
 
+const listHttpDirectives = (files: Files): readonly Directive[] =>
+  findDirectives(parseConfig(files, NGINX_CONFIG_PATH), 'http').flatMap(({ children }) => children)
+
 const listServers = (files: Files): readonly Directive[] =>
-  findDirectives(parseConfig(files, NGINX_CONFIG_PATH), 'http').flatMap(({ children }) =>
-    findDirectives(children, 'server'),
-  )
+  findDirectives(listHttpDirectives(files), 'server')
+
+/** A block inherits a directive only if it doesn't set it itself. `blocks` is ordered from the inside out. */
+const findInherited = (blocks: readonly (readonly Directive[])[], name: string): readonly Directive[] =>
+  blocks.map((block) => findDirectives(block, name)).find((matches) => matches.length > 0) ?? []
 
 /** A server without a `listen` directive uses port 80. */
 function getListenAddresses({ children }: Directive): readonly string[] {
@@ -117,9 +122,7 @@ export function supportsTlsVersion(
   port: number,
   { from, to }: { readonly from: number; readonly to: number },
 ): boolean {
-  const http = findDirectives(parseConfig(files, NGINX_CONFIG_PATH), 'http').flatMap(
-    ({ children }) => children,
-  )
+  const http = listHttpDirectives(files)
   const [server] = listServers(files).filter((candidate) => getListenPorts(candidate).includes(port))
   const [protocols] = [
     ...findDirectives(server?.children ?? [], 'ssl_protocols'),
@@ -133,11 +136,16 @@ export function supportsTlsVersion(
 }
 
 /**
- * `root` serves files from a directory, `text` is a response from a `return` directive, and `proxy` forwards
- * the request.
+ * `root` serves files from a directory, `text` is a response from a `return` directive (its body, or the URL
+ * of a redirect), and `proxy` forwards the request.
  */
 export type NginxRoute =
-  | { readonly kind: 'root'; readonly directory: string; readonly path: string }
+  | {
+      readonly kind: 'root'
+      readonly directory: string
+      readonly path: string
+      readonly indexFiles: readonly string[]
+    }
   | { readonly kind: 'text'; readonly status: number; readonly text: string }
   | ({ readonly kind: 'proxy' } & ProxiedRequest)
 
@@ -151,6 +159,7 @@ export interface ProxiedRequest {
 }
 
 interface NginxRequest {
+  readonly isSecure?: boolean
   readonly port: number
   /** The `Host` header. */
   readonly host: string
@@ -164,30 +173,70 @@ interface NginxRequest {
   readonly client: string
 }
 
+const getServerNames = ({ children }: Directive): readonly string[] =>
+  findDirectives(children, 'server_name').flatMap(({ args }) => args)
+
+/**
+ * Selects a server by nginx's precedence: the exact name, the longest leading wildcard, the longest trailing
+ * wildcard, the first regex, the port's `default_server`, and finally the port's first server.
+ */
+function matchServer(
+  http: readonly Directive[],
+  { port, host: hostHeader }: NginxRequest,
+): Directive | undefined {
+  const servers = findDirectives(http, 'server').filter((server) => getListenPorts(server).includes(port))
+  const host = hostHeader.replace(/:\d+$/, '').toLowerCase()
+  const names = servers.flatMap((server) => getServerNames(server).map((name) => ({ server, name })))
+  const longestFirst = names.toSorted((a, b) => b.name.length - a.name.length)
+  const matchesSuffix = (name: string): boolean =>
+    name.startsWith('*.') ? host.endsWith(name.slice(1)) : name.startsWith('.') && `.${host}`.endsWith(name)
+  const match =
+    names.find(({ name }) => name.toLowerCase() === host) ??
+    longestFirst.find(({ name }) => matchesSuffix(name)) ??
+    longestFirst.find(({ name }) => name.endsWith('.*') && host.startsWith(name.slice(0, -1))) ??
+    names.find(({ name }) => matchesRegex(host, name[0], name.slice(1)))
+  const isDefault = ({ children }: Directive): boolean =>
+    findDirectives(children, 'listen').some(
+      ({ args }) => parsePort(args[0] ?? '') === port && args.includes('default_server'),
+    )
+  return match?.server ?? servers.find(isDefault) ?? servers[0]
+}
+
+/** Parses `CODE [TEXT]` or `URL`, the arguments of `return`. Returns null if they are invalid. */
+export function parseReturn([first = '', text]: readonly string[]):
+  | readonly [status: number, text: string]
+  | null {
+  if (/^\d{1,3}$/.test(first)) return [Number(first), text ?? '']
+  return text === undefined && /^(?:https?:\/\/|\$scheme)/.test(first) ? [302, first] : null
+}
+
 export function routeNginxRequest(files: Files, request: NginxRequest): NginxRoute {
-  const servers = listServers(files).filter((server) => getListenPorts(server).includes(request.port))
-  const host = request.host.replace(/:\d+$/, '')
-  const server =
-    servers.find(({ children }) =>
-      findDirectives(children, 'server_name').some(({ args }) => args.includes(host)),
-    ) ?? servers[0]
-  const location = matchLocation(server?.children ?? [], request.path)
-  const directives = [...(location?.children ?? []), ...(server?.children ?? [])]
-  const returnDirective = findDirectives(directives, 'return')[0]
-  if (returnDirective !== undefined) {
-    const [status = '200', text = ''] = returnDirective.args
-    return { kind: 'text', status: Number(status), text: expandVariables(text, request) }
+  const http = listHttpDirectives(files)
+  const server = matchServer(http, request)?.children ?? []
+  const { args: locationArgs = [], children: location = [] } = matchLocation(server, request.path) ?? {}
+  // A server's `return` takes effect before nginx selects a location.
+  const fixedResponse = parseReturn(findDirectives([...server, ...location], 'return')[0]?.args ?? [])
+  if (fixedResponse !== null) {
+    const [status, text] = fixedResponse
+    const serverName = findDirectives(server, 'server_name')[0]?.args[0] ?? ''
+    return {
+      kind: 'text',
+      status,
+      text: expandVariables(
+        text.replaceAll('$server_name', () => serverName),
+        request,
+      ),
+    }
   }
-  const [proxyPass] = findDirectives(location?.children ?? [], 'proxy_pass')
-  if (proxyPass !== undefined)
-    return buildProxyRoute(files, directives, location?.args ?? [], proxyPass.args[0] ?? '', request)
-  const alias = findDirectives(location?.children ?? [], 'alias')[0]?.args[0]
-  if (alias !== undefined && location !== undefined)
-    return { kind: 'root', directory: alias, path: request.path.slice((location.args.at(-1) ?? '').length) }
+  const blocks = [location, server, http]
+  const [proxyPass] = findDirectives(location, 'proxy_pass')
+  if (proxyPass !== undefined) return buildProxyRoute(blocks, locationArgs, proxyPass.args[0] ?? '', request)
+  const alias = findDirectives(location, 'alias')[0]?.args[0]
   return {
     kind: 'root',
-    directory: findDirectives(directives, 'root')[0]?.args[0] ?? DEFAULT_ROOT,
-    path: request.path,
+    directory: alias ?? findInherited(blocks, 'root')[0]?.args[0] ?? DEFAULT_ROOT,
+    path: alias === undefined ? request.path : request.path.slice((locationArgs.at(-1) ?? '').length),
+    indexFiles: findInherited(blocks, 'index')[0]?.args ?? ['index.html'],
   }
 }
 
@@ -195,24 +244,23 @@ export function routeNginxRequest(files: Files, request: NginxRequest): NginxRou
  * Resolves a `proxy_pass` directive. If its URL has a path, that path replaces the matched location prefix.
  */
 function buildProxyRoute(
-  files: Files,
-  directives: readonly Directive[],
+  blocks: readonly (readonly Directive[])[],
   locationArgs: readonly string[],
   rawUrl: string,
   request: NginxRequest,
 ): NginxRoute {
   const customVariables = new Map(
-    findDirectives(directives, 'set').map(({ args: [name = '', value = ''] }) => [name, value]),
+    findDirectives(blocks.toReversed().flat(), 'set').map(({ args: [name = '', value = ''] }) => [
+      name,
+      value,
+    ]),
   )
   const url = expandVariables(
     rawUrl.replace(/\$\w+/g, (name) => customVariables.get(name) ?? name),
     request,
   )
   const [, scheme = '', name = '', path = ''] = /^(https?):\/\/([^/]+)(.*)$/.exec(url) ?? []
-  const http = findDirectives(parseConfig(files, NGINX_CONFIG_PATH), 'http').flatMap(
-    ({ children }) => children,
-  )
-  const upstream = findDirectives(http, 'upstream').find(({ args }) => args[0] === name)
+  const upstream = findInherited(blocks, 'upstream').find(({ args }) => args[0] === name)
   const servers =
     upstream === undefined
       ? [name]
@@ -221,7 +269,7 @@ function buildProxyRoute(
   const rest = request.path.slice((locationArgs.at(-1) ?? '').length)
   // If the URL contains variables, its path replaces the entire request path.
   const rewrittenPath = rawUrl.includes('$') ? path : path + rest
-  const headers = findDirectives(directives, 'proxy_set_header').map(
+  const headers = findInherited(blocks, 'proxy_set_header').map(
     ({ args: [header = '', value = ''] }) => [header.toLowerCase(), expandVariables(value, request)] as const,
   )
   return {
@@ -247,17 +295,16 @@ function matchLocation(directives: readonly Directive[], path: string): Directiv
     .toSorted((a, b) => (b.args.at(-1)?.length ?? 0) - (a.args.at(-1)?.length ?? 0))
   if (longest?.args[0] === '^~') return longest
   return (
-    locations.find(({ args: [modifier, pattern = ''] }) => matchesRegexLocation(path, modifier, pattern)) ??
-    longest
+    locations.find(({ args: [modifier, pattern = ''] }) => matchesRegex(path, modifier, pattern)) ?? longest
   )
 }
 
-function matchesRegexLocation(path: string, modifier: string | undefined, pattern: string): boolean {
+function matchesRegex(text: string, modifier: string | undefined, pattern: string): boolean {
   if (modifier !== '~' && modifier !== '~*') return false
   try {
     return (
       compileRegex(pattern, { dialect: 'perl', extended: true, ignoresCase: modifier === '~*' }).find(
-        path,
+        text,
       ) !== null
     )
   } catch (error) {
@@ -266,7 +313,7 @@ function matchesRegexLocation(path: string, modifier: string | undefined, patter
   }
 }
 
-type VariableContext = Pick<NginxRequest, 'hostname' | 'host' | 'path' | 'query' | 'client'>
+type VariableContext = Pick<NginxRequest, 'hostname' | 'host' | 'path' | 'query' | 'client' | 'isSecure'>
 const VARIABLES: Readonly<Record<string, (request: VariableContext) => string>> = {
   hostname: ({ hostname }) => hostname,
   host: ({ host }) => host.replace(/:\d+$/, ''),
@@ -275,7 +322,7 @@ const VARIABLES: Readonly<Record<string, (request: VariableContext) => string>> 
   uri: ({ path }) => path,
   remote_addr: ({ client }) => client,
   proxy_add_x_forwarded_for: ({ client }) => client,
-  scheme: () => 'http',
+  scheme: ({ isSecure }) => (isSecure ? 'https' : 'http'),
 }
 
 const expandVariables = (text: string, request: VariableContext): string =>

@@ -1,5 +1,5 @@
 // Validates an nginx configuration, with nginx's error messages. Models ngx_conf_parse for braces, semicolons
-// and directive names. Arguments and most contexts are not checked, and a name is only checked up to its
+// and directive names. Most arguments and contexts are not checked, and a name is only checked up to its
 // first underscore.
 
 import type { Files } from '../../linux/files/files.ts'
@@ -11,6 +11,7 @@ import {
   NGINX_CONFIG_DIRECTORY,
   NGINX_CONFIG_PATH,
   NGINX_TOKEN_PATTERN,
+  parseReturn,
   resolveIncludes,
 } from './nginx-configuration.ts'
 
@@ -67,12 +68,17 @@ export function validateNginxConfig(files: Files): string | null {
   // Skip validation, because a dynamic module can define its own directives.
   if (/^[ \t]*load_module/m.test(main.text)) return null
   const error =
-    validateFile(files, NGINX_CONFIG_PATH, 'main', 0) ??
+    validateFile(files, NGINX_CONFIG_PATH, ['main'], 0) ??
     (hasEventsBlock(files) ? null : 'no "events" section in configuration')
   return error === null ? null : `nginx: [emerg] ${error}`
 }
 
-function validateFile(files: Files, path: string, outerBlock: string, depth: number): string | null {
+function validateFile(
+  files: Files,
+  path: string,
+  outerBlocks: readonly string[],
+  depth: number,
+): string | null {
   const entry = files.find(path)
   if (entry?.kind !== 'file' || depth > MAX_INCLUDE_DEPTH) return null
   const { text } = entry
@@ -89,8 +95,9 @@ function validateFile(files: Files, path: string, outerBlock: string, depth: num
       tokens.push(doubleQuoted ?? singleQuoted ?? token)
       continue
     }
-    const [name, pattern = ''] = tokens
-    const block = openBlocks.at(-1) ?? outerBlock
+    const [name, ...args] = tokens
+    const [pattern = ''] = args
+    const block = openBlocks.at(-1) ?? outerBlocks.at(-1) ?? ''
     const isData = DATA_BLOCKS.includes(block)
     tokens = []
     // A `}` must follow a complete directive and close an open block. A `{` or `;` must follow a directive name.
@@ -103,11 +110,19 @@ function validateFile(files: Files, path: string, outerBlock: string, depth: num
       return errorAt(index, `unknown directive "${name}"`)
     if (!isData && ALLOWED_CONTEXTS.get(name)?.includes(block) === false)
       return errorAt(index, `"${name}" directive is not allowed here`)
+    // In a `stream` block, `return` takes any text.
+    if (
+      name === 'return' &&
+      (outerBlocks[1] ?? openBlocks[0]) === 'http' &&
+      !isData &&
+      parseReturn(args) === null
+    )
+      return errorAt(index, `invalid return code "${pattern}"`)
     if (name === 'include' && isIncludeMissing(joinPath(NGINX_CONFIG_DIRECTORY, pattern), files))
       return errorAt(index, cannotOpen(joinPath(NGINX_CONFIG_DIRECTORY, pattern)))
     if (delimiter === '{') openBlocks.push(name)
     for (const included of name === 'include' ? resolveIncludes(pattern, files) : []) {
-      const error = validateFile(files, included, block, depth + 1)
+      const error = validateFile(files, included, [...outerBlocks, ...openBlocks], depth + 1)
       if (error !== null) return error
     }
   }

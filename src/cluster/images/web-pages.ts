@@ -5,6 +5,7 @@ import type { Files } from '../../linux/files/files.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import type { ListenerContent } from '../../linux/shell/system.ts'
 import { stubNotice } from '../../linux/shell/unknown-program.ts'
+import { HTTP_REASONS, isRedirectStatus } from '../../linux/sockets/http-reasons.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { getOwn, isJsonObject, parseJson } from '../../simulator/json.ts'
 import { parseImage } from './image-reference.ts'
@@ -71,6 +72,7 @@ function lookUpFile(
   rootDirectory: string,
   path: string,
   requestPath = path,
+  indexFiles: readonly string[] = ['index.html'],
 ): { readonly text: string } | 'missing' | 'forbidden' | 'moved' {
   const root = joinPath('/', rootDirectory)
   const fullPath = joinPath(root, toRelativePath(decodePath(path)))
@@ -79,7 +81,9 @@ function lookUpFile(
   if (entry?.kind === 'file') return entry
   if (entry === undefined) return 'missing'
   if (!requestPath.replace(/[?#].*$/, '').endsWith('/')) return 'moved'
-  const index = files.find(`${fullPath}/index.html`)
+  const index = indexFiles
+    .map((name) => files.find(joinPath(fullPath, name)))
+    .find((file) => file?.kind === 'file')
   return index?.kind === 'file' ? index : 'forbidden'
 }
 
@@ -101,10 +105,12 @@ const getContentType = (path: string): string => {
   return getOwn(CONTENT_TYPES, extension) ?? 'application/octet-stream'
 }
 
-const NGINX_ERROR_TITLES = {
-  missing: '404 Not Found',
-  moved: '301 Moved Permanently',
-  forbidden: '403 Forbidden',
+const LOOKUP_STATUSES = { missing: 404, forbidden: 403 }
+
+function renderNginxStatusPage(status: number, signature: string): WebResponse {
+  const title = `${status} ${HTTP_REASONS[status] ?? ''}`
+  const head = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n`
+  return html(`${head}<hr><center>${signature}</center>\r\n</body>\r\n</html>\r\n`, status)
 }
 
 const nginx: RequestHandler = (server, { path, port, host, client, tls }) => {
@@ -115,24 +121,38 @@ const nginx: RequestHandler = (server, { path, port, host, client, tls }) => {
     headers: { server: signature, ...response.headers },
   })
   const [, pathname = '/', query = ''] = /^([^?#]*)(\?[^#]*)?/.exec(path) ?? []
-  const nginxRequest = { port, host, client, path: pathname, query, hostname: server.hostname }
+  const nginxRequest = {
+    port,
+    host,
+    client,
+    path: pathname,
+    query,
+    hostname: server.hostname,
+    isSecure: tls !== undefined,
+  }
   if (tls !== undefined && !hasTls(server.files, port))
     return { status: 400, headers: {}, body: '', alert: 'not TLS' }
   if (tls !== undefined && !supportsTlsVersion(server.files, port, tls))
     return { status: 400, headers: {}, body: '', alert: 'protocol version' }
   const route = routeNginxRequest(server.files, nginxRequest)
-  if (route.kind === 'text') return withServerHeader(page(route.text, getContentType(path), route.status))
+  const statusPage = (status: number): WebResponse =>
+    withServerHeader(renderNginxStatusPage(status, signature))
+  const redirect = (status: number, url: string): WebResponse => {
+    const response = statusPage(status)
+    const origin = url.startsWith('/') ? `${tls === undefined ? 'http' : 'https'}://${host}` : ''
+    return { ...response, headers: { ...response.headers, location: origin + url } }
+  }
+  if (route.kind === 'text') {
+    const { status, text } = route
+    if (isRedirectStatus(status)) return redirect(status, text)
+    return text === '' && status >= 400
+      ? statusPage(status)
+      : withServerHeader(page(text, getContentType(path), status))
+  }
   if (route.kind === 'proxy') return { status: 502, headers: {}, body: '', proxiedRequest: route }
-  const lookup = lookUpFile(server, route.directory, route.path, nginxRequest.path)
+  const lookup = lookUpFile(server, route.directory, route.path, pathname, route.indexFiles)
   if (typeof lookup !== 'string') return withServerHeader(page(lookup.text, getContentType(path)))
-  const title = NGINX_ERROR_TITLES[lookup]
-  const head = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n`
-  const body = `${head}<hr><center>${signature}</center>\r\n</body>\r\n</html>\r\n`
-  return withRedirectLocation(
-    withServerHeader(html(body, Number(title.slice(0, 3)))),
-    host,
-    nginxRequest.path,
-  )
+  return lookup === 'moved' ? redirect(301, `${pathname}/${query}`) : statusPage(LOOKUP_STATUSES[lookup])
 }
 
 /** Adds a `Location` header with a trailing slash to a 301 response. */

@@ -6,6 +6,9 @@ export const HTTP_REASONS: Readonly<Record<number, string>> = {
   204: 'No Content',
   301: 'Moved Permanently',
   302: 'Found',
+  303: 'See Other',
+  307: 'Temporary Redirect',
+  308: 'Permanent Redirect',
   400: 'Bad Request',
   401: 'Unauthorized',
   403: 'Forbidden',
@@ -21,3 +24,5 @@ export const HTTP_REASONS: Readonly<Record<number, string>> = {
   503: 'Service Unavailable',
   504: 'Gateway Timeout',
 }
+
+export const isRedirectStatus = (status: number): boolean => [301, 302, 303, 307, 308].includes(status)
