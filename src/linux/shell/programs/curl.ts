@@ -14,6 +14,7 @@ import {
   buildHeaders,
   CONNECT_TIMEOUT_SECONDS,
   fail,
+  followRedirects,
   parseUrl,
   reasonPhraseOf,
   saveBody,
@@ -72,7 +73,15 @@ const isRetryable = (response: NetworkResponse, retryConnRefused: boolean): bool
     ? [408, 429, 500, 502, 503, 504].includes(response.status)
     : response.kind === 'timed-out' || (response.kind === 'refused' && retryConnRefused)
 
-const MAX_REDIRECTS = 50
+const DEFAULT_MAX_REDIRECTS = 50
+/** Bounds `--max-redirs`, including -1, with which the real curl follows a loop forever. */
+const REDIRECT_LIMIT = 1_000
+
+function getMaxRedirects(options: Options): number {
+  if (!options.has('L')) return 0
+  const count = Number(options.get('max-redirs') ?? DEFAULT_MAX_REDIRECTS)
+  return count >= 0 ? Math.min(count, REDIRECT_LIMIT) : REDIRECT_LIMIT
+}
 
 export const curl: LongProgram = function* (run) {
   const options = parseOptions(run.args, SHORT_OPTIONS, LONG_OPTIONS)
@@ -174,16 +183,6 @@ const CERTIFICATE_ERRORS: Readonly<Record<CertificateErrorReason, (host: string)
   'other-name': (host) => `SSL: no alternative certificate subject name matches target hostname '${host}'`,
 }
 
-/** Returns the URL that a response redirects to, or null if it isn't a redirect. */
-function getRedirectTarget(response: NetworkResponse, { host, port, isSecure }: ParsedUrl): ParsedUrl | null {
-  if (response.kind !== 'answered' || response.status < 300 || response.status >= 400) return null
-  const { location } = response.headers
-  if (location === undefined) return null
-  if (/^https?:/.test(location)) return parseUrl(location)
-  const origin = `${isSecure ? 'https' : 'http'}://${host}:${port}`
-  return parseUrl(`${origin}${location.startsWith('/') ? '' : '/'}${location}`)
-}
-
 function* fetchWithCurl(run: Run, options: Options, url: string, pool: ConnectionPool): Task<number> {
   const parsedUrl = parseUrl(url)
   if (parsedUrl === null) return yield* fail(run, '(3) URL rejected: No host part in the URL', 3)
@@ -213,22 +212,18 @@ function* fetchWithCurl(run: Run, options: Options, url: string, pool: Connectio
   const send = (target: ParsedUrl): Task<NetworkResponse> =>
     sendPooled(pool, target, applyResolveOverrides(buildRequest(target), options.all('resolve')))
   const retryConnRefused = options.has('retry-connrefused') || options.has('retry-all-errors')
-  let target = parsedUrl
-  let response = yield* send(target)
+  const maxRedirects = getMaxRedirects(options)
+  let chain = yield* followRedirects(parsedUrl, maxRedirects, send)
   for (
     let remainingRetries = Number(options.get('retry') ?? 0);
-    remainingRetries > 0 && isRetryable(response, retryConnRefused);
+    remainingRetries > 0 && isRetryable(chain.response, retryConnRefused);
     remainingRetries--
   ) {
     yield* sleep(seconds(Number(options.get('retry-delay') ?? 1)))
-    response = yield* send(target)
+    chain = yield* followRedirects(parsedUrl, maxRedirects, send)
   }
-  for (let hops = 0; options.has('L') && hops < MAX_REDIRECTS; hops++) {
-    const next = getRedirectTarget(response, target)
-    if (next === null) break
-    target = next
-    response = yield* send(target)
-  }
+  const { target, response, redirects } = chain
+  const hasTooManyRedirects = chain.exceedsLimit && options.has('L')
   const { host, port, path } = target
   const elapsedMs = Math.round(((yield* step((system) => system.now)) - startedAt) / 1000)
   const isSilent = options.has('s') && !options.has('S')
@@ -249,8 +244,9 @@ function* fetchWithCurl(run: Run, options: Options, url: string, pool: Connectio
       yield* run.streams.stdout.write(formatWriteOut(options.get('w') ?? '', status, elapsedMs))
     return isSilent ? 22 : yield* fail(run, `(22) The requested URL returned error: ${status}`, 22)
   }
-  const head = options.has('I') || options.has('i') ? formatResponseHead(status, responseHeaders) : ''
-  const text = head + (options.has('I') ? '' : response.body)
+  const printedResponses = options.has('I') || options.has('i') ? [...redirects, response] : []
+  const head = printedResponses.map((hop) => formatResponseHead(hop.status, hop.headers)).join('')
+  const text = head + (options.has('I') || hasTooManyRedirects ? '' : response.body)
   const name = options.get('o') ?? (options.has('O') ? (path.split('/').at(-1) ?? '') : '-')
   const maxSeconds = Number(options.get('m'))
   const deadline = maxSeconds > 0 ? startedAt + seconds(maxSeconds) : null
@@ -263,6 +259,8 @@ function* fetchWithCurl(run: Run, options: Options, url: string, pool: Connectio
   )
   if (options.has('w'))
     yield* run.streams.stdout.write(formatWriteOut(options.get('w') ?? '', status, elapsedMs))
+  if (hasTooManyRedirects)
+    return isSilent ? 47 : yield* fail(run, `(47) Maximum (${maxRedirects}) redirects followed`, 47)
   if (outcome === 'complete') return 0
   const errors = {
     'timed-out': [

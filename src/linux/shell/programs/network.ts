@@ -14,14 +14,19 @@ import { listen, request, resolveName, sleep, step } from '../system.ts'
 import { curl } from './curl.ts'
 import { FOREVER } from './dates/durations.ts'
 import { DNS_TIMEOUT_SECONDS, ping, resolveHost, traceroute } from './ping.ts'
+import type { ParsedUrl } from './web-requests.ts'
 import {
   buildHeaders,
   CONNECT_TIMEOUT_SECONDS,
   fail,
+  followRedirects,
   parseUrl,
   reasonPhraseOf,
   saveBody,
 } from './web-requests.ts'
+
+/** BusyBox gives up at the 16th redirect. */
+const WGET_MAX_REDIRECTS = 15
 
 const wget: LongProgram = function* (run) {
   const options = parseOptions(run.args, 'qO:T:t:ScU:P:H:D:', {
@@ -38,10 +43,9 @@ const wget: LongProgram = function* (run) {
   const [url = ''] = options.operands
   const parsedUrl = parseUrl(url)
   if (parsedUrl === null) return yield* fail(run, 'missing URL')
-  const { host, port, path } = parsedUrl
   const body = options.get('D')
   const timeoutSeconds = Number(options.get('T') ?? CONNECT_TIMEOUT_SECONDS)
-  const httpRequest: NetworkRequest = {
+  const buildRequest = ({ host, port, path, isSecure }: ParsedUrl): NetworkRequest => ({
     host,
     port,
     path,
@@ -49,9 +53,13 @@ const wget: LongProgram = function* (run) {
     protocol: 'http',
     headers: buildHeaders(options.all('H'), 'Wget'),
     ...(body === undefined ? {} : { method: 'POST', body }),
-    ...(parsedUrl.isSecure ? { tls: { from: 1.2, to: 1.3 } } : {}),
-  }
-  const response = yield* request(httpRequest)
+    ...(isSecure ? { tls: { from: 1.2, to: 1.3 } } : {}),
+  })
+  const { target, response, exceedsLimit } = yield* followRedirects(parsedUrl, WGET_MAX_REDIRECTS, (next) =>
+    request(buildRequest(next)),
+  )
+  if (exceedsLimit) return yield* fail(run, 'too many redirections')
+  const { host, port } = target
   const log = function* (text: string): Task<void> {
     if (!options.has('q')) yield* run.streams.stderr.write(text)
   }
@@ -79,14 +87,14 @@ const wget: LongProgram = function* (run) {
   }
   const name =
     options.get('O') ??
-    (path
+    (parsedUrl.path
       .replace(/[?#].*$/, '')
       .split('/')
       .at(-1) ||
       'index.html')
   if (name !== '-') yield* log(`saving to '${name}'\n`)
   const deadline = options.has('T') ? (yield* step(({ now }) => now)) + timeoutSeconds * 1_000_000 : null
-  const { outcome } = yield* saveBody(run, name, httpRequest, response, deadline)
+  const { outcome } = yield* saveBody(run, name, buildRequest(target), response, deadline)
   if (outcome === 'unwritable') return 1
   if (outcome !== 'complete')
     return yield* fail(run, outcome === 'timed-out' ? 'download timed out' : 'connection closed prematurely')

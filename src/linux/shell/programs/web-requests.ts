@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../simulator/task.ts'
 import { joinPath } from '../../files/files.ts'
-import { HTTP_REASONS } from '../../sockets/http-reasons.ts'
+import { HTTP_REASONS, isRedirectStatus } from '../../sockets/http-reasons.ts'
 import type { NetworkRequest, NetworkResponse } from '../../sockets/requests.ts'
 import { enforceLengthLimit } from '../limits.ts'
 import type { Run } from '../program.ts'
@@ -31,6 +31,43 @@ export function parseUrl(url: string): ParsedUrl | null {
     port: port === undefined ? (isSecure ? 443 : 80) : Number(port),
     path: path.startsWith('?') ? `/${path}` : path,
     isSecure,
+  }
+}
+
+/** Returns the URL that a response redirects to, or null if it isn't a redirect. */
+function getRedirectTarget({ status, headers: { location } }: HttpAnswer, base: ParsedUrl): ParsedUrl | null {
+  if (!isRedirectStatus(status) || location === undefined) return null
+  if (/^https?:/i.test(location)) return parseUrl(location)
+  if (location.startsWith('//')) return parseUrl(`${base.isSecure ? 'https' : 'http'}:${location}`)
+  const [basePath = ''] = base.path.split('?')
+  const directory = location.startsWith('/') ? '' : basePath.slice(0, basePath.lastIndexOf('/') + 1)
+  return { ...base, path: directory + location }
+}
+
+interface RedirectChain {
+  readonly target: ParsedUrl
+  readonly response: NetworkResponse
+  /** The redirects that were followed to reach `target`. */
+  readonly redirects: readonly HttpAnswer[]
+  /** True if `response` is yet another redirect. */
+  readonly exceedsLimit: boolean
+}
+
+/** Requests `url`, and follows at most `maxRedirects` redirects. */
+export function* followRedirects(
+  url: ParsedUrl,
+  maxRedirects: number,
+  send: (target: ParsedUrl) => Task<NetworkResponse>,
+): Task<RedirectChain> {
+  const redirects: HttpAnswer[] = []
+  for (let target = url; ; ) {
+    const response = yield* send(target)
+    if (response.kind !== 'answered') return { target, response, redirects, exceedsLimit: false }
+    const next = getRedirectTarget(response, target)
+    if (next === null || redirects.length >= maxRedirects)
+      return { target, response, redirects, exceedsLimit: next !== null }
+    redirects.push(response)
+    target = next
   }
 }
 
