@@ -1,12 +1,11 @@
-// The schemas of a Gateway's and an HTTPRoute's `spec`, so that kube-apiserver rejects a misspelled field or
+// The schemas of the simulated Gateway API kinds, so that kube-apiserver rejects a misspelled field or
 // value. They follow Gateway API's standard channel, but omit its defaults, limits and CEL rules.
 
 import type { JsonObject } from '../../../simulator/json.ts'
+import { ANY_OBJECT } from './objects.ts'
 
 const STRING: JsonObject = { type: 'string' }
 const INTEGER: JsonObject = { type: 'integer' }
-/** An object whose fields are not validated. */
-const ANY_OBJECT: JsonObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
 
 const oneOf = (...values: readonly string[]): JsonObject => ({ ...STRING, enum: values })
 const list = (items: JsonObject): JsonObject => ({ type: 'array', items })
@@ -23,13 +22,19 @@ const ALLOWED_ROUTES = object({
   namespaces: object({ from: oneOf('All', 'Selector', 'Same'), selector: ANY_OBJECT }),
 })
 
+const TLS = object({
+  mode: oneOf('Terminate', 'Passthrough'),
+  certificateRefs: list(object(REFERENCE_FIELDS, 'name')),
+  options: ANY_OBJECT,
+})
+
 const LISTENER = object(
   {
     name: STRING,
     hostname: STRING,
     port: INTEGER,
     protocol: STRING,
-    tls: ANY_OBJECT,
+    tls: TLS,
     allowedRoutes: ALLOWED_ROUTES,
   },
   'name',
@@ -37,29 +42,87 @@ const LISTENER = object(
   'protocol',
 )
 
+const NAME_AND_VALUE = { name: STRING, value: STRING }
+const VALUE_MATCHES = list(
+  object({ type: oneOf('Exact', 'RegularExpression'), ...NAME_AND_VALUE }, 'name', 'value'),
+)
+const HEADERS = list(object(NAME_AND_VALUE, 'name', 'value'))
+const HEADER_MODIFIER = object({ set: HEADERS, add: HEADERS, remove: list(STRING) })
+const PATH_MODIFIER = object(
+  {
+    type: oneOf('ReplaceFullPath', 'ReplacePrefixMatch'),
+    replaceFullPath: STRING,
+    replacePrefixMatch: STRING,
+  },
+  'type',
+)
+
+const FILTER = object(
+  {
+    type: oneOf(
+      'RequestHeaderModifier',
+      'ResponseHeaderModifier',
+      'RequestMirror',
+      'RequestRedirect',
+      'URLRewrite',
+      'ExtensionRef',
+    ),
+    requestHeaderModifier: HEADER_MODIFIER,
+    responseHeaderModifier: HEADER_MODIFIER,
+    requestMirror: ANY_OBJECT,
+    requestRedirect: object({
+      scheme: oneOf('http', 'https'),
+      hostname: STRING,
+      path: PATH_MODIFIER,
+      port: INTEGER,
+      statusCode: { ...INTEGER, enum: [301, 302] },
+    }),
+    urlRewrite: object({ hostname: STRING, path: PATH_MODIFIER }),
+    extensionRef: ANY_OBJECT,
+  },
+  'type',
+)
+
 const MATCH = object({
   path: object({ type: oneOf('Exact', 'PathPrefix', 'RegularExpression'), value: STRING }),
-  headers: list(ANY_OBJECT),
-  queryParams: list(ANY_OBJECT),
+  headers: VALUE_MATCHES,
+  queryParams: VALUE_MATCHES,
   method: STRING,
 })
 
 const RULE = object({
   name: STRING,
   matches: list(MATCH),
-  filters: list(ANY_OBJECT),
+  filters: list(FILTER),
   timeouts: ANY_OBJECT,
   backendRefs: list(
     object({ ...REFERENCE_FIELDS, weight: { ...INTEGER, minimum: 0 }, filters: list(ANY_OBJECT) }, 'name'),
   ),
 })
 
-/** By plural resource name. */
-export const GATEWAY_SPEC_FIELDS: Readonly<Record<string, JsonObject>> = {
-  gateways: { gatewayClassName: STRING, listeners: list(LISTENER) },
-  httproutes: {
+/** The schemas of `spec`, by plural resource name. */
+export const GATEWAY_SPEC_SCHEMAS: Readonly<Record<string, JsonObject>> = {
+  gatewayclasses: object(
+    { controllerName: STRING, description: STRING, parametersRef: ANY_OBJECT },
+    'controllerName',
+  ),
+  gateways: object({
+    gatewayClassName: STRING,
+    listeners: list(LISTENER),
+    addresses: list(ANY_OBJECT),
+    infrastructure: ANY_OBJECT,
+  }),
+  httproutes: object({
     parentRefs: list(object({ ...REFERENCE_FIELDS, sectionName: STRING }, 'name')),
     hostnames: list(STRING),
     rules: list(RULE),
-  },
+  }),
+  referencegrants: object(
+    {
+      from: list(object({ group: STRING, kind: STRING, namespace: STRING }, 'group', 'kind', 'namespace')),
+      to: list(object({ group: STRING, kind: STRING, name: STRING }, 'group', 'kind')),
+    },
+    'from',
+    'to',
+  ),
 }

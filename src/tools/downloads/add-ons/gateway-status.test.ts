@@ -108,3 +108,13 @@ test('a client verifies the certificate and must use the protocol of the listene
   expect(fetchStatus(`http://${ADDRESS}:443`)).toBe('400')
   expect(terminal.type(`curl -k https://${ADDRESS}:80`).exitCode).toBe(35)
 })
+
+test.each([
+  ['HTTPRoute', 'hostname: shop.test', 'unknown field "spec.hostname"'],
+  ['HTTPRoute', 'rules: [{filters: [{type: URLRewrite, urlRewrite: {host: a}}]}]', 'urlRewrite.host"'],
+  ['HTTPRoute', 'rules: [{matches: [{headers: [{name: a}]}]}]', 'value: Required value'],
+  ['Gateway', 'listeners: [{name: a, port: 443, protocol: HTTPS, tls: {secretName: a}}]', 'tls.secretName"'],
+  ['ReferenceGrant', 'from: [], to: [{kind: Secret}]', 'group: Required value'],
+])('a %s with {%s} is rejected', (kind, spec, message) => {
+  expect(apply(kind, spec, 'kube-public')).toContain(message)
+})

@@ -2,7 +2,7 @@
 // they do up to version 1.6.
 
 import type { JsonObject } from '../../../simulator/json.ts'
-import { GATEWAY_SPEC_FIELDS } from './gateway-schemas.ts'
+import { GATEWAY_SPEC_SCHEMAS } from './gateway-schemas.ts'
 import { buildCrds, buildNamespace } from './objects.ts'
 
 const conditionColumn = (type: string, name = type): JsonObject => ({
@@ -42,9 +42,9 @@ export const GATEWAY_CRDS: readonly JsonObject[] = [
       'BackendTLSPolicy backendtlspolicies',
     ],
     COLUMNS,
-    GATEWAY_SPEC_FIELDS,
+    GATEWAY_SPEC_SCHEMAS,
   ),
-  ...buildCrds(GROUP, 'v1beta1', ['ReferenceGrant referencegrants'], COLUMNS),
+  ...buildCrds(GROUP, 'v1beta1', ['ReferenceGrant referencegrants'], COLUMNS, GATEWAY_SPEC_SCHEMAS),
 ]
 
 const RBAC = 'rbac.authorization.k8s.io'

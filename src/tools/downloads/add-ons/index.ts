@@ -7,7 +7,7 @@ import { getString } from '../../shared/fields.ts'
 import { toYamlText } from '../../shared/print/yaml-text.ts'
 import { CERTIFICATE_FIELDS } from './certificate-fields.ts'
 import { buildNginxGateway, GATEWAY_CRDS } from './gateway.ts'
-import { buildCrds, buildNamespace, buildService, buildWorkload } from './objects.ts'
+import { ANY_OBJECT, buildCrds, buildNamespace, buildService, buildWorkload } from './objects.ts'
 
 interface AddOn {
   /** The first capture group, if any, is the version. */
@@ -66,7 +66,7 @@ const ADD_ONS: readonly AddOn[] = [
           'ClusterIssuer clusterissuers*',
         ],
         {},
-        { certificates: CERTIFICATE_FIELDS },
+        { certificates: { ...ANY_OBJECT, properties: CERTIFICATE_FIELDS } },
       ),
       ...buildCrds('acme.cert-manager.io', 'v1', ['Order orders', 'Challenge challenges']),
       ...['controller', 'cainjector', 'webhook'].flatMap((component) => {

@@ -93,6 +93,9 @@ export const formatNoControllerNotice = (group: string, kind: string): string =>
     ? ''
     : `this ${kind} is stored, but ${HAS_NO_EFFECT}: no controller acts on ${group}`
 
+/** The schema of an object whose unknown fields are accepted. */
+export const ANY_OBJECT: JsonObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+
 /** Builds CustomResourceDefinitions. Each kind is written as `Kind plural`, with a final `*` if it is cluster-scoped. */
 export function buildCrds(
   group: string,
@@ -100,23 +103,16 @@ export function buildCrds(
   kinds: readonly string[],
   /** Printer columns, by the kind's plural. */
   columns: Readonly<Record<string, readonly JsonObject[]>> = {},
-  /** The schemas of the documented `spec` fields, keyed by plural resource name. */
-  fields: Readonly<Record<string, JsonObject>> = {},
+  /** The schemas of `spec`, keyed by plural resource name. */
+  specSchemas: Readonly<Record<string, JsonObject>> = {},
 ): readonly JsonObject[] {
   return kinds.map((kindSpec) => {
     const [kind = '', plural = '', scopeMarker = ''] = kindSpec.split(/[ ]|(?=\*)/)
     const description = formatNoControllerNotice(group, kind)
     const schema = {
       ...(description === '' ? {} : { description }),
-      type: 'object',
-      'x-kubernetes-preserve-unknown-fields': true,
-      properties: {
-        spec: {
-          type: 'object',
-          'x-kubernetes-preserve-unknown-fields': true,
-          ...(fields[plural] === undefined ? {} : { properties: fields[plural] }),
-        },
-      },
+      ...ANY_OBJECT,
+      properties: { spec: specSchemas[plural] ?? ANY_OBJECT },
     }
     return {
       apiVersion: 'apiextensions.k8s.io/v1',
