@@ -55,6 +55,9 @@ test('an etcd snapshot contains all keys and can only be restored to an empty da
   expect(
     runOn('etcd-1', `${restore} > /dev/null 2>&1; ls /var/lib/etcd-backup/member/snap; ${restore}`),
   ).toBe('Error: data-dir "/var/lib/etcd-backup" not empty or could not be read\ndb\n')
+  expect(runOn('etcd-1', 'systemctl restart etcd; sleep 10')).toContain(
+    'etcd-backup/member/snap/db has no effect',
+  )
   expect(runOn('etcd-1', 'etcdctl snapshot status /etc/hostname')).toBe(
     'Error: snapshot file integrity check failed\n',
   )

@@ -8,6 +8,8 @@ import { micros, seconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../simulator/process.ts'
 import { processId } from '../../../simulator/process.ts'
+import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
+import { VITRINE_WARNING_PREFIX } from '../../api/ignored-fields.ts'
 import { getMachineAddress } from '../../api/machine-names.ts'
 import { getMachineMemoryBytes } from '../../api/profile.ts'
 import type { EtcdResponse } from '../../etcd/messages.ts'
@@ -144,6 +146,8 @@ function executeCall(
     case 'Manage': {
       const previousWarnings = state.disk.startWarnings
       manageUnit(state, call.unit, call.order, context)
+      if (call.unit === 'etcd' && call.order.endsWith('start'))
+        return { warnings: findEtcdWarnings(state, context) }
       const { startWarnings } = state.disk
       return { warnings: startWarnings === previousWarnings ? [] : (startWarnings?.texts ?? []) }
     }
@@ -253,6 +257,16 @@ function manageUnit(state: SystemdState, unit: string, action: UnitAction, conte
 function recordKubeletWarnings({ disk }: SystemdState, context: Context): void {
   const texts = findKubeletWarnings(readMachineFiles(disk, getContainerdDisk(context)))
   disk.startWarnings = deepFreeze({ at: context.now, texts })
+}
+
+/** Only etcd in a static Pod reads its data directory, so a restore or damage would go unnoticed here. */
+function findEtcdWarnings({ disk }: SystemdState, context: Context): readonly string[] {
+  return [...readMachineFiles(disk, getContainerdDisk(context)).keys()]
+    .filter((path) => path.endsWith('/member/snap/db'))
+    .map(
+      (path) =>
+        `${VITRINE_WARNING_PREFIX}${path} ${HAS_NO_EFFECT}: etcd keeps its data unless it runs as a static Pod`,
+    )
 }
 
 function scheduleRestart({ disk }: SystemdState, unit: string, error: string, context: Context): void {
