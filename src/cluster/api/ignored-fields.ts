@@ -26,6 +26,18 @@ export interface IgnoredField {
     | 'HorizontalPodAutoscaler'
     | 'RuntimeClass'
     | 'Ingress'
+    | 'Gateway'
+    | 'HTTPRoute'
+    | 'GRPCRoute'
+    | 'BackendTLSPolicy'
+    | 'FlowSchema'
+    | 'PriorityLevelConfiguration'
+    | 'ServiceCIDR'
+    | 'CSIDriver'
+    | 'VolumeAttachment'
+    | 'CSINode'
+    | 'CSIStorageCapacity'
+    | 'VolumeAttributesClass'
     | 'kubelet'
   /**
    * Field paths, where `[]` matches every list item and `{a,b}` matches either name. An `=value` suffix names
@@ -89,6 +101,9 @@ const UNSIMULATED_NGINX_ANNOTATION = /^nginx\.ingress\.kubernetes\.io\/(?!rewrit
 
 const listIngressPaths = ({ spec }: Pick<Ingress, 'spec'>) =>
   (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
+
+const lacksNetworkDisks: IgnoredField['shouldWarn'] = (_value, _object, profile) =>
+  profile.hasNetworkDisks !== true
 
 export const IGNORED_FIELDS: readonly IgnoredField[] = [
   defineIgnoredField(
@@ -232,6 +247,81 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'its Pods start on every node, whether or not the node has that runtime',
     '无论节点是否安装该运行时，Pod 都能启动',
   ),
+  defineIgnoredField(
+    'Gateway',
+    'spec.{addresses,infrastructure} spec.listeners[].tls.options',
+    'all Gateways share the controller’s Service and settings',
+    '所有 Gateway 共用控制器的 Service 和配置',
+  ),
+  defineIgnoredField(
+    'HTTPRoute',
+    'spec.rules[].filters[].{responseHeaderModifier,requestMirror,extensionRef} spec.rules[].backendRefs[].filters',
+    'requests are forwarded without this filter',
+    '请求照常转发，不经过该过滤器',
+  ),
+  defineIgnoredField(
+    'HTTPRoute',
+    'spec.rules[].timeouts',
+    'the route sets no time limit for requests',
+    '路由不限制请求的时长',
+  ),
+  defineIgnoredField(
+    'GRPCRoute',
+    'spec',
+    'the route gets no status and serves no requests',
+    '路由没有状态，也不处理请求',
+  ),
+  defineIgnoredField(
+    'BackendTLSPolicy',
+    'spec',
+    'the Gateway connects to backends without TLS',
+    'Gateway 连接后端时不使用 TLS',
+  ),
+  defineIgnoredField(
+    'FlowSchema',
+    'spec',
+    'requests keep their default priority levels',
+    '请求仍使用默认的优先级',
+  ),
+  defineIgnoredField(
+    'PriorityLevelConfiguration',
+    'spec',
+    'the default concurrency limits apply',
+    '仍使用默认的并发限制',
+  ),
+  defineIgnoredField(
+    'ServiceCIDR',
+    'spec.cidrs',
+    'Services get their IP addresses from the default range',
+    'Service 的 IP 地址仍从默认网段分配',
+  ),
+  defineIgnoredField(
+    'CSIDriver',
+    'metadata.name',
+    'no driver is installed under this name',
+    '不会安装该名称的驱动',
+    lacksNetworkDisks,
+  ),
+  defineIgnoredField(
+    'VolumeAttachment',
+    'spec',
+    'no volume is attached',
+    '不会挂接任何卷',
+    lacksNetworkDisks,
+  ),
+  defineIgnoredField(
+    'CSINode',
+    'spec.drivers[].allocatable',
+    'a node can attach any number of volumes',
+    '节点可挂接的卷数量不受限制',
+  ),
+  defineIgnoredField(
+    'CSIStorageCapacity',
+    '{capacity,maximumVolumeSize}',
+    'Pods are scheduled regardless of storage capacity',
+    '调度 Pod 时不考虑存储容量',
+  ),
+  defineIgnoredField('VolumeAttributesClass', 'parameters', 'volumes keep their attributes', '卷的属性不变'),
   defineIgnoredField(
     'kubelet',
     'serverTLSBootstrap=false tlsCertFile',

@@ -15,6 +15,10 @@ let page: Awaited<ReturnType<typeof openPage>>
 beforeAll(async () => {
   page = await openPage('lab')
   page.wait(20)
+  page.type(
+    'apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.1/standard-install.yaml',
+  )
+  page.wait(2)
 })
 
 const extractWarnings = (output: string): readonly string[] => output.match(/Vitrine: .*/g) ?? []
@@ -116,8 +120,19 @@ const CLONE = { dataSource: { kind: 'PersistentVolumeClaim', name: 'other' } }
 const TARGET = { type: 'AverageValue', averageValue: '1' }
 const WINDOWS = { os: { name: 'windows' } }
 
-/** The examples are in the same order as `IGNORED_FIELDS`. */
-const EXAMPLES: readonly (readonly [path: string, significant: object, harmless: object])[] = [
+const inGroup = (group: string) => (kind: string, fields: object) => ({
+  apiVersion: `${group}.k8s.io/v1`,
+  kind,
+  metadata,
+  ...fields,
+})
+const gatewayObject = inGroup('gateway.networking')
+const flowControlObject = inGroup('flowcontrol.apiserver')
+const storageObject = inGroup('storage')
+const route = (rule: object) => gatewayObject('HTTPRoute', { spec: { rules: [rule] } })
+
+/** In the same order as `IGNORED_FIELDS`. A kind that is only stored has no harmless example. */
+const EXAMPLES: readonly (readonly [path: string, significant: object, harmless?: object])[] = [
   ['metadata.annotations', ingress('ssl-passthrough'), ingress('use-regex')],
   ['spec.rules[0].http.paths[0].pathType', ingress('use-regex', 'Prefix'), ingress('use-regex')],
   [
@@ -197,6 +212,42 @@ const EXAMPLES: readonly (readonly [path: string, significant: object, harmless:
     autoscaler({ type: 'Resource', resource: { name: 'cpu', target: TARGET } }),
   ],
   ['handler', runtimeClass('kata'), runtimeClass('runc')],
+  [
+    'spec.addresses',
+    gatewayObject('Gateway', { spec: { addresses: [{ value: '10.0.0.1' }] } }),
+    gatewayObject('Gateway', { spec: { gatewayClassName: 'nginx' } }),
+  ],
+  [
+    'spec.rules[0].filters[0].requestMirror',
+    route({ filters: [{ type: 'RequestMirror', requestMirror: { backendRef: { name: 'copy' } } }] }),
+    route({ filters: [{ type: 'URLRewrite', urlRewrite: { hostname: 'a.test' } }] }),
+  ],
+  ['spec.rules[0].timeouts', route({ timeouts: { request: '1s' } }), route({})],
+  ['spec', gatewayObject('GRPCRoute', { spec: { hostnames: ['a.test'] } })],
+  ['spec', gatewayObject('BackendTLSPolicy', { spec: { validation: { hostname: 'a.test' } } })],
+  ['spec', flowControlObject('FlowSchema', { spec: { priorityLevelConfiguration: { name: 'exempt' } } })],
+  [
+    'spec',
+    flowControlObject('PriorityLevelConfiguration', {
+      spec: { type: 'Limited', limited: { limitResponse: { type: 'Reject' } } },
+    }),
+  ],
+  ['spec.cidrs', inGroup('networking')('ServiceCIDR', { spec: { cidrs: ['10.200.0.0/24'] } })],
+  ['metadata.name', storageObject('CSIDriver', { spec: {} })],
+  [
+    'spec',
+    storageObject('VolumeAttachment', {
+      spec: { attacher: 'a.test', nodeName: 'node-1', source: { persistentVolumeName: 'data' } },
+    }),
+  ],
+  [
+    'spec.drivers[0].allocatable',
+    storageObject('CSINode', {
+      spec: { drivers: [{ name: 'a.test', nodeID: 'a', allocatable: { count: 1 } }] },
+    }),
+  ],
+  ['capacity', storageObject('CSIStorageCapacity', { storageClassName: 'standard', capacity: '1Gi' })],
+  ['parameters', storageObject('VolumeAttributesClass', { driverName: 'a.test', parameters: { iops: '1' } })],
 ]
 
 const extractPaths = (warnings: readonly string[]): readonly (string | undefined)[] =>
@@ -206,9 +257,9 @@ describe('the apiserver', () => {
   test.each(IGNORED_FIELDS.filter(({ scope }) => scope !== 'kubelet').map((row, index) => ({ row, index })))(
     'warns about $row.fields in $row.scope',
     ({ row, index }) => {
-      const [path = 'no example', significant = {}, harmless = {}] = EXAMPLES[index] ?? []
+      const [path = 'no example', significant = {}, harmless] = EXAMPLES[index] ?? []
       expect(submitAndGetWarnings(significant)).toEqual([formatIgnoredFieldWarning(path, row)])
-      expect(submitAndGetWarnings(harmless)).toEqual([])
+      if (harmless !== undefined) expect(submitAndGetWarnings(harmless)).toEqual([])
     },
   )
 

@@ -88,8 +88,9 @@ function getRuleWarnings(
   )
 }
 
-/** Matches built-in API versions, because a custom kind can have the same name as a built-in one. */
-const BUILT_IN = /^(?:v1$|(?:apps|batch|autoscaling|(?:node|networking)\.k8s\.io)\/)/
+/** Matches the Kubernetes project's API versions, because another group can reuse a kind's name. */
+const BUILT_IN =
+  /^(?:v1$|(?:apps|batch|autoscaling|(?:node|storage|flowcontrol\.apiserver|(?:gateway\.)?networking)\.k8s\.io)\/)/
 
 export function ignoredFieldWarnings(object: KubeObject, profile: ClusterProfile): readonly string[] {
   if (!BUILT_IN.test(object.apiVersion)) return []
