@@ -327,7 +327,8 @@ chapters:
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
-        on: { type: storage, op: put, resource: deployments, object: default/orders, readyReplicas: '1' }
+        # The old Pod is briefly ready at each restart, so wait until it has been replaced.
+        on: { type: storage, op: put, resource: deployments, object: default/orders, replicas: '1', readyReplicas: '1' }
         after: no-password
     expect:
       - pods: { prefix: orders-, count: 1 }
