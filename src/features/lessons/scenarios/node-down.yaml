@@ -556,7 +556,7 @@ experiment:
     - set: { replicas: 2, tolerationSeconds: 300 }
       say: { en: 'A second replica keeps the shop open, but replacing the lost Pod takes minutes.', zh-CN: 有了第二个副本，小店不用关门，但缺少的副本要很久才能补齐。 }
     - set: { replicas: 2, tolerationSeconds: 0 }
-      say: { en: 'Even with a 0-second toleration, replacement takes a minute, and now a reboot causes an eviction.', zh-CN: 即使容忍时间为 0，替换 Pod 也要 1 分钟，而且节点重启也会触发驱逐。 }
+      say: { en: 'Even with a 0-second toleration, replacement takes almost a minute, and now a reboot causes an eviction.', zh-CN: 即使容忍时间为 0，替换 Pod 也要将近 1 分钟，而且节点重启也会触发驱逐。 }
     - set: { replicas: 2, tolerationSeconds: 30 }
 # Above the terminal, a laptop has no space for the Architecture view's traffic, which these challenges are about.
 challenges:
