@@ -10,91 +10,24 @@ import { readExercise } from '../../features/practice/model/format/read-exercise
 import { makeIncident } from '../../features/practice/model/incidents/make-incident.ts'
 import { applyVariations } from '../../features/practice/model/incidents/variations.ts'
 import { chooseIncident } from '../../features/practice/shared/choose-incident.ts'
-import type { CallArguments, FolderFiles } from '../../session/protocol/calls.ts'
+import type { FolderFiles } from '../../session/protocol/calls.ts'
 import type { IncidentCatalog, IncidentVariations } from '../../session/protocol/incident-request.ts'
 import { INCIDENT_LEVELS } from '../../session/protocol/incident-request.ts'
-import type { IncidentView, PracticeView, Problem } from '../../session/protocol/views.ts'
-import { collectRootCauses } from '../../session/readers/diagnosis/testing/roots.ts'
 import { hasChanged, sampleRows, sampleRowsWithChanged } from '../../session/testing/sample.ts'
-import { SessionBackend } from '../backend/session-backend.ts'
+import { shareInSuite } from '../../session/testing/share-in-suite.ts'
 import { findExercises, readFolder } from './exercise-folders.ts'
-
-/** A page object for an incident whose alert has fired. */
-class IncidentPage {
-  private practice: PracticeView | null = null
-  private readonly backend: SessionBackend
-
-  constructor(backend: SessionBackend) {
-    this.backend = backend
-    while (this.readPracticeView().setup !== null) backend.tick(16)
-  }
-
-  private readPracticeView(): PracticeView {
-    const frame = this.backend.frame()
-    this.practice = frame?.practice ?? this.practice
-    if (this.practice === null) throw new Error('the page shows no exercise')
-    return this.practice
-  }
-
-  get incident(): IncidentView {
-    const { incident } = this.readPracticeView()
-    if (incident === null) throw new Error('the incident has not started')
-    return incident
-  }
-
-  type(line: string): string {
-    const { stdout, stderr } = this.backend.call('kubectl', [{ line, typed: true }])
-    const { session } = this.backend
-    // As in a terminal, wait for this command to finish before entering the next.
-    session.goTo(session.branch.head)
-    return stdout + stderr
-  }
-
-  /** The message of the exercise's check if it fails, which the `objection` call returns. */
-  get checkFailure(): string | undefined {
-    return this.backend.call('objection', [])?.en
-  }
-
-  get checkFailureInChinese(): string | undefined {
-    return this.backend.call('objection', [])?.['zh-CN']
-  }
-
-  goTo(micros: number): void {
-    this.backend.session.goTo(micros)
-  }
-
-  get rootCauses(): readonly Problem[] {
-    return collectRootCauses(this.backend.call('diagnose', []))
-  }
-
-  get hintedCommand(): string | undefined {
-    return this.backend.call('hint', [])?.lines[0]?.line
-  }
-
-  skipWait(): void {
-    this.backend.call('skipWait', [])
-  }
-
-  typeAll(script: string): void {
-    for (const line of script.split('\n')) if (line !== '' && !line.startsWith('#')) this.type(line)
-  }
-
-  waitForEnd(minutes: number): IncidentView {
-    const { session } = this.backend
-    const end = session.cursor + minutes * 60_000_000
-    while (session.cursor < end && this.incident.resolution === null) this.skipWait()
-    return this.incident
-  }
-}
+import { IncidentPage } from './testing/incident-page.ts'
 
 const readFiles = (directory: string): FolderFiles => Object.fromEntries(readFolder(directory))
 
-async function openIncident(exercise: FolderFiles, seed = 1): Promise<IncidentPage> {
-  const backend = new SessionBackend()
-  const options: CallArguments<'open'> = [{ scenario: 'exercise', exercise, seed }]
-  await backend.prepare('open', options)
-  backend.call('open', options)
-  return new IncidentPage(backend)
+/** Returns a function that starts an attempt. All attempts in the current suite branch from one setup. */
+function shareSetup(files: FolderFiles): () => Promise<IncidentPage> {
+  const getPage = shareInSuite(() => IncidentPage.open(files))
+  return async () => {
+    const page = await getPage()
+    page.startAttempt()
+    return page
+  }
 }
 
 /** Allows for a crash-looping container, whose restart backoff reaches five minutes. */
@@ -109,10 +42,9 @@ function expectRecovered(page: IncidentPage): void {
 }
 
 /** Checks the symptoms, runs the author's diagnostic commands, and applies the author's solution. */
-async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
+function solve(page: IncidentPage, files: FolderFiles): void {
   const exercise = readExercise(new Map(Object.entries(files)))
   const causes = exercise.incident?.causes ?? []
-  const page = await openIncident(files, seed)
   expect(page.incident).toMatchObject({ resolution: null })
   expect(page.incident.lost).toBeGreaterThan(20)
   expect(page.incident.url).toMatch(/^https?:\/\/(node0\d|controlplane|shop\.example\.com):3\d{4}\/$/)
@@ -122,61 +54,9 @@ async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
   for (const { look, shows } of causes) expect(page.type(look)).toContain(shows)
   page.typeAll(exercise.steps[0]?.solution ?? '')
   expectRecovered(page)
-  return page
 }
 
 const INCIDENTS_DIR = 'public/practice/nights'
-
-const sampledIncidents = sampleRowsWithChanged(findExercises(INCIDENTS_DIR), 50, ({ directory }) => directory)
-
-describe.each(sampledIncidents)('$name', ({ directory }) => {
-  const attempts = readdirSync(`${directory}/tries`)
-  const attemptsWithPrefix = (prefix: string) => attempts.filter((name) => name.startsWith(prefix))
-  const readScript = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')
-
-  test('shows its symptoms and is resolved by the reference solution', async () => {
-    const page = await solve(readFiles(directory))
-    expect(page.checkFailure).toBeUndefined()
-  })
-
-  const variations: IncidentVariations =
-    JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).incident.varies ?? {}
-  const [alternatives = []] = Object.values(variations)
-  // Variants differ only in names and numbers, so testing the last one is enough.
-  test.each([...alternatives.entries()].slice(-1))(
-    'variant %i (%s) is resolved by the reference solution',
-    async (index) => {
-      // The range from 0 to 1 is divided evenly among the original and its alternatives, in that order. Pass
-      // the midpoint of this alternative's interval.
-      await solve(
-        applyVariations(readFiles(directory), variations, (index + 1.5) / (alternatives.length + 1)),
-      )
-    },
-  )
-
-  test.each(attemptsWithPrefix('right-'))('is resolved by %s', async (name) => {
-    const page = await openIncident(readFiles(directory))
-    page.typeAll(readScript(name))
-    expectRecovered(page)
-    expect(page.checkFailure).toBeUndefined()
-  })
-
-  const wrongAttempts = hasChanged(directory)
-    ? attemptsWithPrefix('wrong-')
-    : sampleRows(attemptsWithPrefix('wrong-'), attempts.length)
-  test.each(wrongAttempts)('does not accept %s', async (name) => {
-    const script = readScript(name)
-    const page = await openIncident(readFiles(directory))
-    page.typeAll(script)
-    const { resolution } = page.waitForEnd(WRONG_SOLUTION_WAIT_MINUTES)
-    // The script's first line holds the expected check message. Some wrong solutions restore traffic, in
-    // which case the message describes their side effect.
-    const expectedMessage = /^# (.*)/.exec(script)?.[1] ?? ''
-    if (expectedMessage.endsWith('test requests failed.')) return expect(resolution).toBe(null)
-    expect([resolution !== null, page.checkFailure]).toEqual([true, expect.stringContaining(expectedMessage)])
-    expect(page.checkFailureInChinese).toMatch(/\p{Script=Han}/u)
-  })
-})
 
 /** Maps each incident to the object that its diagnosis must name as a root cause. */
 const EXPECTED_SUBJECTS: Readonly<Record<string, string>> = JSON.parse(
@@ -191,18 +71,71 @@ test('every incident has an expected diagnosis subject', () => {
   )
 })
 
-test.each(
-  sampleRowsWithChanged(Object.entries(EXPECTED_SUBJECTS), 50, ([name]) => `${INCIDENTS_DIR}/${name}`),
-)('the diagnosis of %s identifies %s, and its fix removes that root cause', async (name, subject) => {
-  const page = await openIncident(readFiles(`${INCIDENTS_DIR}/${name}`))
-  const { rootCauses } = page
-  expect(rootCauses.length).toBeLessThanOrEqual(3)
-  const rootCause = rootCauses.find(({ subjects }) => subjects.includes(subject))
-  expect(rootCause).toBeDefined()
-  if (rootCause?.fix === undefined || !('line' in rootCause.fix.does)) return
-  page.type(rootCause.fix.does.line)
-  for (let index = 0; index < 4; index++) page.skipWait()
-  expect(page.rootCauses.map(({ text }) => text.en)).not.toContain(rootCause.text.en)
+const sampledIncidents = sampleRowsWithChanged(findExercises(INCIDENTS_DIR), 50, ({ directory }) => directory)
+
+describe.each(sampledIncidents)('$name', ({ directory }) => {
+  const files = readFiles(directory)
+  const startAttempt = shareSetup(files)
+  const attempts = readdirSync(`${directory}/tries`)
+  const attemptsWithPrefix = (prefix: string) => attempts.filter((name) => name.startsWith(prefix))
+  const readScript = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')
+
+  test('shows its symptoms and is resolved by the reference solution', async () => {
+    const page = await startAttempt()
+    solve(page, files)
+    expect(page.findCheckFailure()).toBeNull()
+  })
+
+  const variations: IncidentVariations =
+    JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).incident.varies ?? {}
+  const [alternatives = []] = Object.values(variations)
+  // Variants differ only in names and numbers, so testing the last one is enough.
+  test.each([...alternatives.entries()].slice(-1))(
+    'variant %i (%s) is resolved by the reference solution',
+    async (index) => {
+      // The range from 0 to 1 is divided evenly among the original and its alternatives, in that order. Pass
+      // the midpoint of this alternative's interval.
+      const variant = applyVariations(files, variations, (index + 1.5) / (alternatives.length + 1))
+      solve(await IncidentPage.open(variant), variant)
+    },
+  )
+
+  test.each(attemptsWithPrefix('right-'))('is resolved by %s', async (name) => {
+    const page = await startAttempt()
+    page.typeAll(readScript(name))
+    expectRecovered(page)
+    expect(page.findCheckFailure()).toBeNull()
+  })
+
+  const wrongAttempts = hasChanged(directory)
+    ? attemptsWithPrefix('wrong-')
+    : sampleRows(attemptsWithPrefix('wrong-'), attempts.length)
+  test.each(wrongAttempts)('does not accept %s', async (name) => {
+    const script = readScript(name)
+    const page = await startAttempt()
+    page.typeAll(script)
+    const { resolution } = page.waitForEnd(WRONG_SOLUTION_WAIT_MINUTES)
+    // The script's first line holds the expected check message. Some wrong solutions restore traffic, in
+    // which case the message describes their side effect.
+    const expectedMessage = /^# (.*)/.exec(script)?.[1] ?? ''
+    if (expectedMessage.endsWith('test requests failed.')) return expect(resolution).toBe(null)
+    const failure = page.findCheckFailure()
+    expect([resolution !== null, failure?.en]).toEqual([true, expect.stringContaining(expectedMessage)])
+    expect(failure?.['zh-CN']).toMatch(/\p{Script=Han}/u)
+  })
+
+  const subject = EXPECTED_SUBJECTS[basename(directory)] ?? ''
+  test(`the diagnosis identifies ${subject}, and its fix removes that root cause`, async () => {
+    const page = await startAttempt()
+    const { rootCauses } = page
+    expect(rootCauses.length).toBeLessThanOrEqual(3)
+    const rootCause = rootCauses.find(({ subjects }) => subjects.includes(subject))
+    expect(rootCause).toBeDefined()
+    if (rootCause?.fix === undefined || !('line' in rootCause.fix.does)) return
+    page.type(rootCause.fix.does.line)
+    for (let index = 0; index < 4; index++) page.skipWait()
+    expect(page.rootCauses.map(({ text }) => text.en)).not.toContain(rootCause.text.en)
+  })
 })
 
 describe('generated incidents', () => {
@@ -226,14 +159,14 @@ describe('generated incidents', () => {
     sampleRows(numbers, 12, 10).map(
       (number) => [number, INCIDENT_LEVELS[number % INCIDENT_LEVELS.length] ?? 1] as const,
     ),
-  )(
-    'incident %i at level %i causes failures and can be resolved',
-    async (number, level) => void (await solve(generateIncident(level, number), number)),
-  )
+  )('incident %i at level %i causes failures and can be resolved', async (number, level) => {
+    const files = generateIncident(level, number)
+    solve(await IncidentPage.open(files, number), files)
+  })
 })
 
-test('loses a third of 1,000 requests, within four percentage points, when three of nine Pods refuse connections', async () => {
-  const page = await openIncident(readFiles(`${INCIDENTS_DIR}/the-newsletter`))
+test('the-newsletter loses a third of 1,000 requests, within four percentage points, when three of nine Pods refuse connections', async () => {
+  const page = await IncidentPage.open(readFiles(`${INCIDENTS_DIR}/the-newsletter`))
   expect(page.type('kubectl -n shop get pods -l app=shop -o name').trim().split('\n')).toHaveLength(9)
   const { alarmAt, lost: lostBefore } = page.incident
   // Four requests arrive each second.
@@ -241,17 +174,33 @@ test('loses a third of 1,000 requests, within four percentage points, when three
   expect(Math.abs((page.incident.lost - lostBefore) / 1_000 - 1 / 3)).toBeLessThanOrEqual(0.04)
 })
 
-test('a solution that deletes another workload ends the incident and reports the side effect', async () => {
-  const page = await openIncident(readFiles(`${INCIDENTS_DIR}/an-urgent-report`))
-  page.type('kubectl -n shop delete job report')
-  expect(page.waitForEnd(WRONG_SOLUTION_WAIT_MINUTES).resolution?.impact).toEqual([
-    { kind: 'Job', name: 'report', namespace: 'shop', effect: 'gone' },
-  ])
-  expect(page.checkFailure).toContain('so the board will not get its report.')
-})
+describe('an-urgent-report', () => {
+  const files = readFiles(`${INCIDENTS_DIR}/an-urgent-report`)
+  const startAttempt = shareSetup(files)
 
-test('suggests a correction for a mistyped command during an incident', async () => {
-  const page = await openIncident(readFiles(`${INCIDENTS_DIR}/an-urgent-report`))
-  page.type('kubectl get pdos')
-  expect(page.hintedCommand).toBe('kubectl get pods')
+  test('a solution that deletes another workload ends the incident and reports the side effect', async () => {
+    const page = await startAttempt()
+    page.type('kubectl -n shop delete job report')
+    expect(page.waitForEnd(WRONG_SOLUTION_WAIT_MINUTES).resolution?.impact).toEqual([
+      { kind: 'Job', name: 'report', namespace: 'shop', effect: 'gone' },
+    ])
+    expect(page.findCheckFailure()?.en).toContain('so the board will not get its report.')
+  })
+
+  test('suggests a correction for a mistyped command during an incident', async () => {
+    const page = await startAttempt()
+    page.type('kubectl get pdos')
+    expect(page.hintedCommand).toBe('kubectl get pods')
+  })
+
+  test('an attempt that follows another has the same history as one with its own setup', async () => {
+    const previousAttempt = await startAttempt()
+    previousAttempt.type('kubectl delete namespace shop --wait=false')
+    const [branched, separate] = [await startAttempt(), await IncidentPage.open(files)].map((page) => {
+      page.type('kubectl -n shop delete job report')
+      page.skipWait()
+      return [page.digest, page.incident]
+    })
+    expect(branched).toEqual(separate)
+  })
 })

@@ -1,15 +1,15 @@
 // Runs each lesson once and shares that run among all its tests, which are defined in `testing/`.
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../../entrypoints/backend/built-in-scenarios.ts'
 import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { runScenario } from '../../../session/headless.ts'
 import { findViolations } from '../../../session/testing/find-violations.ts'
 import { selectLessonsToRun } from '../../../session/testing/sample.ts'
+import { shareInSuite } from '../../../session/testing/share-in-suite.ts'
 import { buildLessonSteps } from '../model/lesson-steps.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 import { testChallenges } from './testing/challenge-tests.ts'
 import { testHandsOnSteps } from './testing/hands-on-tests.ts'
-import type { LessonRun } from './testing/lesson-run.ts'
 import { loadLessonTests, runLesson } from './testing/lesson-run.ts'
 import { LESSON_SPECIFIC_TESTS } from './testing/lesson-specific-tests.ts'
 import { testScript } from './testing/script-tests.ts'
@@ -19,12 +19,7 @@ await loadScenarios()
 
 describe.each(selectLessonsToRun(lessonNames()))('%s', (name) => {
   const scenario = findScenario(name)
-  let run: LessonRun | undefined
-  const lesson = { scenario, tests: loadLessonTests(name), getRun: () => (run ??= runLesson(scenario)) }
-  // Release the run, because its history uses a lot of memory and other test files share this thread.
-  afterAll(() => {
-    run = undefined
-  })
+  const lesson = { scenario, tests: loadLessonTests(name), getRun: shareInSuite(() => runLesson(scenario)) }
 
   testScript(lesson)
   testSteps(lesson)
