@@ -8,8 +8,10 @@ import { VITRINE_WARNING_PREFIX } from '../../cluster/api/ignored-fields.ts'
 import { computePartialCredit, translateLines } from '../../features/practice/model/format/check-output.ts'
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
-import { runExercise } from '../../features/practice/model/run-exercise.ts'
+import type { ExerciseResult } from '../../features/practice/model/run-exercise.ts'
+import { setUpLastStep } from '../../features/practice/model/run-exercise.ts'
 import { hasChanged, sampleRows } from '../../session/testing/sample.ts'
+import { shareInSuite } from '../../session/testing/share-in-suite.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import { findExercises, readFolder } from './exercise-folders.ts'
 
@@ -31,15 +33,11 @@ function readAttempts(directory: string): readonly Attempt[] {
 }
 
 /**
- * Runs `lines` as the solution to the last step. Returns the check's exit codes before and after the
- * solution, the check's output, and a log of all commands.
+ * Returns the exit codes of the last step's check before and after the attempt, the check's output, and a log
+ * of all commands.
  */
-function runAttempt(exercise: Exercise, lines: string) {
+function summarizeAttempt(exercise: Exercise, { steps, setup, transcript }: ExerciseResult) {
   const lastStep = exercise.steps.at(-1)
-  const { steps, setup, transcript } = runExercise(exercise, lazyCode, [
-    ...exercise.steps.slice(0, -1).map(({ solution }) => solution),
-    lines,
-  ])
   const log = transcript.map(({ line, output, exitCode }) => `${exitCode} $ ${line}\n${output}`).join('\n')
   expect(setup, log).toBe(0)
   const checkOutput = transcript.at(-1)?.output.trim() ?? ''
@@ -63,6 +61,9 @@ const rejectionSample = sampleRows(runnableExercises, 14, 5)
 describe.each(exercises)('$name', (exerciseFolder) => {
   const { directory } = exerciseFolder
   const exercise = readExercise(readFolder(directory))
+  const solutions = exercise.steps.map(({ solution }) => solution)
+  const getSolver = shareInSuite(() => setUpLastStep(exercise, lazyCode, solutions))
+  const runAttempt = (lines: string) => summarizeAttempt(exercise, getSolver()(lines))
   const attempts = readAttempts(directory)
   const correctAttempts = [
     { name: 'solution', lines: exercise.steps.at(-1)?.solution ?? '' },
@@ -88,14 +89,14 @@ describe.each(exercises)('$name', (exerciseFolder) => {
   })
 
   test.each(selectAttempts(correctAttempts, acceptanceSample))('accepts $name', ({ lines }) => {
-    const { before, after, initialScore, chineseOutput, log } = runAttempt(exercise, lines)
+    const { before, after, initialScore, chineseOutput, log } = runAttempt(lines)
     expect([before === 0, after, initialScore], log).toEqual([false, 0, 0])
     expect(log).not.toContain(VITRINE_WARNING_PREFIX)
     expect(chineseOutput).toMatch(CHINESE)
   })
 
   test.each(selectAttempts(wrongAttempts, rejectionSample))('rejects $name', ({ lines }) => {
-    const { after, checkOutput, chineseOutput, log } = runAttempt(exercise, lines)
+    const { after, checkOutput, chineseOutput, log } = runAttempt(lines)
     expect(after, log).toBe(1)
     expect(checkOutput, log).toContain(/^# (.*)/.exec(lines)?.[1])
     expect(chineseOutput).toMatch(CHINESE)

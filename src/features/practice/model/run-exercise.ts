@@ -63,11 +63,16 @@ function getSettledCluster(exercise: Exercise, lazyCode: LazyCode): HeadlessClus
 type ExitStatus = Readonly<Pick<CommandProgress, 'exitCode' | 'isFinished'>>
 
 class ExerciseRunner {
-  readonly transcript: TranscriptEntry[] = []
+  readonly transcript: TranscriptEntry[]
   private readonly cluster: HeadlessCluster
 
-  constructor(exercise: Exercise, lazyCode: LazyCode) {
-    this.cluster = new HeadlessCluster(getSettledCluster(exercise, lazyCode))
+  constructor(cluster: HeadlessCluster, transcript: readonly TranscriptEntry[] = []) {
+    this.cluster = cluster
+    this.transcript = [...transcript]
+  }
+
+  clone(): ExerciseRunner {
+    return new ExerciseRunner(this.cluster.clone(), this.transcript)
   }
 
   /** Starts the commands concurrently and returns their exit statuses. */
@@ -140,32 +145,51 @@ class ExerciseRunner {
 
 const typedCommand = (line: string): SessionCommand => ({ do: 'kubectl', line, files: {}, typed: true })
 
-/** @param solutions the command lines for each step, or null for a step without a solution */
-export function runExercise(
+/**
+ * Runs an exercise until its last step is ready to be solved. Returns a function that completes it with a
+ * solution to that step. Each call starts from the same state, because it runs on a copy of the cluster.
+ * @param solutions the command lines for each earlier step, or null for a step without a solution
+ */
+export function setUpLastStep(
   exercise: Exercise,
   lazyCode: LazyCode,
   solutions: readonly (string | null)[],
-): ExerciseResult {
-  const runner = new ExerciseRunner(exercise, lazyCode)
+): (solution: string) => ExerciseResult {
+  const runner = new ExerciseRunner(new HeadlessCluster(getSettledCluster(exercise, lazyCode)))
   const setupStatuses = [...runner.runSetup(buildIntroCommands(exercise))]
-  let allLinesFinished = true
-  const steps = exercise.steps.map((step, index) => {
+  const openStep = (step: Step) => {
     setupStatuses.push(...runner.runSetup(buildPageCommands(step)))
     const before = runner.checkBefore(step)
-    allLinesFinished = runner.type(solutions[index] ?? '') && allLinesFinished
-    return { before, after: runner.checkAfter(step) }
-  })
-  return {
-    ok:
-      allLinesFinished &&
-      setupStatuses.every(({ isFinished, exitCode }) => isFinished && exitCode === 0) &&
-      steps.every(({ after }) => (after ?? 0) === 0),
-    steps,
-    setup: setupStatuses.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
-    missing: findMissingPrograms(runner.transcript),
-    transcript: runner.transcript,
+    return (solver: ExerciseRunner, solution: string) => {
+      const isFinished = solver.type(solution)
+      return { before, isFinished, after: solver.checkAfter(step) }
+    }
+  }
+  const earlierSteps = exercise.steps
+    .slice(0, -1)
+    .map((step, index) => openStep(step)(runner, solutions[index] ?? ''))
+  const [solveLastStep] = exercise.steps.slice(-1).map(openStep)
+  return (solution) => {
+    const attempt = runner.clone()
+    const steps = solveLastStep === undefined ? [] : [...earlierSteps, solveLastStep(attempt, solution)]
+    return {
+      ok:
+        setupStatuses.every(({ isFinished, exitCode }) => isFinished && exitCode === 0) &&
+        steps.every(({ isFinished, after }) => isFinished && (after ?? 0) === 0),
+      steps: steps.map(({ before, after }) => ({ before, after })),
+      setup: setupStatuses.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
+      missing: findMissingPrograms(attempt.transcript),
+      transcript: attempt.transcript,
+    }
   }
 }
+
+/** @param solutions the command lines for each step, or null for a step without a solution */
+export const runExercise = (
+  exercise: Exercise,
+  lazyCode: LazyCode,
+  solutions: readonly (string | null)[],
+): ExerciseResult => setUpLastStep(exercise, lazyCode, solutions)(solutions[exercise.steps.length - 1] ?? '')
 
 const NOT_FOUND_PATTERNS = [
   /^(?:\S+: )?(?:line \d+: )?(?:\d+: )?([\w./-]+): (?:command )?not found$/gm,
