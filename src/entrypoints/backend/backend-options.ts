@@ -5,7 +5,9 @@ import type { BranchWorld } from '../../session/history/branch.ts'
 import type { ScaleLimits } from '../../session/scale.ts'
 import type { SimulatorOptions } from '../../simulator/simulator-options.ts'
 
-export interface WorldSettings extends Pick<SimulatorOptions, 'onPanic'>, Pick<BranchWorld, 'isHeadless'> {
+export interface WorldSettings
+  extends Pick<SimulatorOptions, 'onPanic' | 'digests'>,
+    Pick<BranchWorld, 'isHeadless'> {
   /** Overrides the memory limits used in the browser. */
   readonly scale?: Partial<ScaleLimits>
 }
@@ -22,10 +24,10 @@ export interface BackendOptions extends WorldSettings {
 
 export const withSettings = (
   world: BranchWorld,
-  { scale, onPanic, isHeadless }: WorldSettings,
+  { scale, onPanic, digests = true, isHeadless }: WorldSettings,
 ): BranchWorld => ({
   ...world,
   ...(isHeadless && { isHeadless }),
-  options: { ...world.options, onPanic },
+  options: { ...world.options, onPanic, digests },
   scale: { ...world.scale, ...scale },
 })

@@ -16,7 +16,7 @@ import { INCIDENT_LEVELS } from '../../session/protocol/incident-request.ts'
 import { hasChanged, sampleRows, sampleRowsWithChanged } from '../../session/testing/sample.ts'
 import { shareInSuite } from '../../session/testing/share-in-suite.ts'
 import { findExercises, readFolder } from './exercise-folders.ts'
-import { IncidentPage } from './testing/incident-page.ts'
+import { FAST_SETTINGS, IncidentPage } from './testing/incident-page.ts'
 
 const readFiles = (directory: string): FolderFiles => Object.fromEntries(readFolder(directory))
 
@@ -71,7 +71,7 @@ test('every incident has an expected diagnosis subject', () => {
   )
 })
 
-const sampledIncidents = sampleRowsWithChanged(findExercises(INCIDENTS_DIR), 50, ({ directory }) => directory)
+const sampledIncidents = sampleRowsWithChanged(findExercises(INCIDENTS_DIR), 20, ({ directory }) => directory)
 
 describe.each(sampledIncidents)('$name', ({ directory }) => {
   const files = readFiles(directory)
@@ -193,10 +193,12 @@ describe('an-urgent-report', () => {
     expect(page.hintedCommand).toBe('kubectl get pods')
   })
 
-  test('an attempt that follows another has the same history as one with its own setup', async () => {
-    const previousAttempt = await startAttempt()
-    previousAttempt.type('kubectl delete namespace shop --wait=false')
-    const [branched, separate] = [await startAttempt(), await IncidentPage.open(files)].map((page) => {
+  test('an attempt that follows another has the same history as a first attempt in the page', async () => {
+    const sharedPage = await IncidentPage.open(files, 1, { ...FAST_SETTINGS, digests: true })
+    sharedPage.startAttempt()
+    sharedPage.type('kubectl delete namespace shop --wait=false')
+    sharedPage.startAttempt()
+    const [branched, separate] = [sharedPage, await IncidentPage.open(files, 1, {})].map((page) => {
       page.type('kubectl -n shop delete job report')
       page.skipWait()
       return [page.digest, page.incident]

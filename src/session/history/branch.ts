@@ -229,16 +229,22 @@ export class Branch {
    * deliveries.
    */
   copy(): Branch {
-    const { recording, simulator, world, id, parent, forkedAt, label } = this
-    const { before } = recording.segmentAt(recording.length)
-    const isCheckpointStale =
-      before.length < recording.length || before.delivered < simulator.delivered || before.now < simulator.now
-    if (isCheckpointStale) this.takeCheckpoint()
+    const { recording, world, id, parent, forkedAt, label } = this
+    this.checkpointHead()
     return new Branch(world, { id, parent, forkedAt, label }, new SegmentCache(world.scale.maxEvents), {
       parent: this,
       segment: recording.segmentAt(recording.length),
       commands: [...this.commands],
     })
+  }
+
+  /** Ensures that there is a checkpoint at the head, so that continuing from there replays no deliveries. */
+  checkpointHead(): void {
+    const { recording, simulator } = this
+    const { before } = recording.segmentAt(recording.length)
+    const isCheckpointStale =
+      before.length < recording.length || before.delivered < simulator.delivered || before.now < simulator.now
+    if (isCheckpointStale) this.takeCheckpoint()
   }
 
   get diagram(): Timeline<DiagramTables> {

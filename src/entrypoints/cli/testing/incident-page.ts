@@ -4,7 +4,18 @@ import type { CallArguments, FolderFiles } from '../../../session/protocol/calls
 import type { IncidentView, PracticeView, Problem } from '../../../session/protocol/views.ts'
 import { collectRootCauses } from '../../../session/readers/diagnosis/testing/roots.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import type { WorldSettings } from '../../backend/backend-options.ts'
 import { SessionBackend } from '../../backend/session-backend.ts'
+
+/**
+ * The tests fork only at the alert and for the check, so they need no periodic checkpoints. Without those, no
+ * events may be dropped.
+ */
+export const FAST_SETTINGS: WorldSettings = {
+  isHeadless: true,
+  digests: false,
+  scale: { maxEvents: Number.POSITIVE_INFINITY },
+}
 
 export class IncidentPage {
   private practice: PracticeView | null = null
@@ -15,13 +26,14 @@ export class IncidentPage {
   private constructor(backend: SessionBackend) {
     this.backend = backend
     while (backend.isSettingUp) backend.tick(16)
+    backend.session.branch.checkpointHead()
     this.setupBranchId = backend.session.branch.id
     this.alarmAt = this.incident.alarmAt
   }
 
   /** Boots a cluster and simulates the incident up to its alert. */
-  static async open(exercise: FolderFiles, seed = 1): Promise<IncidentPage> {
-    const backend = new SessionBackend()
+  static async open(exercise: FolderFiles, seed = 1, settings = FAST_SETTINGS): Promise<IncidentPage> {
+    const backend = new SessionBackend(settings)
     const options: CallArguments<'open'> = [{ scenario: 'exercise', exercise, seed }]
     await backend.prepare('open', options)
     backend.call('open', options)
@@ -66,6 +78,7 @@ export class IncidentPage {
 
   /** Runs the exercise's check on a copy of the cluster. Returns its message, or null if it passes. */
   findCheckFailure(): LocalizedText | null {
+    this.backend.session.branch.checkpointHead()
     return this.backend.call('objection', [])
   }
 
