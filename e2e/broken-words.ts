@@ -1,9 +1,9 @@
 // Finds words that are split by a line break, such as "kube ctl".
 
-import type { Locator } from '@playwright/test'
+import type { PageArea } from './page-area.ts'
 
 /** Checks only words of up to 12 letters, because a longer word may be wider than its container. */
-export const findBrokenWords = (area: Locator): Promise<string[]> =>
+export const findBrokenWords = (area: PageArea): Promise<string[]> =>
   area.evaluate((root) => {
     const violations: string[] = []
     const range = document.createRange()

@@ -1,12 +1,12 @@
 // Finds diagram text with too little contrast against its background. axe can't evaluate it, because the
 // shapes overlap.
 
-import type { Locator } from '@playwright/test'
+import type { PageArea } from './page-area.ts'
 
 /** The lowest ratio that WCAG accepts for any text. */
 const MIN_RATIO = 3
 
-export const findContrastViolations = (diagram: Locator): Promise<string[]> =>
+export const findContrastViolations = (diagram: PageArea): Promise<string[]> =>
   diagram.evaluate((root, minRatio) => {
     type Color = readonly [red: number, green: number, blue: number, alpha: number]
     const canvas = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!

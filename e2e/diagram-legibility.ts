@@ -1,10 +1,10 @@
 // Finds legibility problems in a lesson's diagram, in any view: text that is too small, clipped, outside its
 // shape or overlapping, and detail views that overflow.
 
-import type { Locator } from '@playwright/test'
+import type { PageArea } from './page-area.ts'
 
 /** @param minFontSize in pixels */
-export const findIllegibleDiagramText = (diagram: Locator, minFontSize: number): Promise<string[]> =>
+export const findIllegibleDiagramText = (diagram: PageArea, minFontSize: number): Promise<string[]> =>
   diagram.evaluate((root, min) => {
     const SHAPE_SELECTOR =
       '.pod-shape, .container-shape, .object-shape, .service-shape, .band-shape, .machine, .process-chip, .value-card, .window, .grid-owner, .grid-child, .grid-wall, .grid-gate, .grid-node'

@@ -1,5 +1,6 @@
 // Tests that every lesson step is legible on a laptop, a projector and a phone, in both languages and both
-// themes.
+// themes. A lesson is simulated once. Because a resize costs more than a step, each screen then goes through
+// the recorded steps: forward in one language, and backward in the other.
 
 import { sampleRowsWithChanged } from '../src/session/testing/sample.ts'
 import { POD_APPEARANCES } from '../src/ui/drawing/shapes/appearances.ts'
@@ -7,25 +8,39 @@ import { findBrokenWords } from './broken-words.ts'
 import { findContrastViolations } from './contrast-violations.ts'
 import { findIllegibleDiagramText } from './diagram-legibility.ts'
 import { lessons } from './lesson-list.ts'
+import type { PageArea } from './page-area.ts'
+import { findUndersizedText, phoneFontSizes, projectorFontSizes } from './undersized-text.ts'
 import type { VitrinePage } from './vitrine-page.ts'
-import { expect, test } from './vitrine-page.ts'
+import { expect, findHiddenLabels, languages, test } from './vitrine-page.ts'
 
-const LAPTOP = { width: 1366, height: 768 }
-/** `presentation.spec.ts` checks the larger font sizes of presentation mode. */
 const MIN_FONT_SIZE = 11
-const SCREENS = [
-  { name: 'laptop', size: LAPTOP },
-  { name: 'phone', size: { width: 390, height: 844 } },
-  { name: 'projector', size: { width: 1024, height: 768 } },
-]
 
-/**
- * Waits a few frames for the diagram to be measured and laid out, and for its connecting lines to be routed.
- */
-const waitForLayout = ({ page }: VitrinePage): Promise<void> =>
-  page.evaluate(async () => {
-    for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
-  })
+/** The requirements for the whole page on a small screen, including questions. They are checked going forward. */
+interface PageLimits {
+  readonly minFontSizes: typeof projectorFontSizes
+  /** How many of a question's answers must be visible without scrolling. A presentation remote can't scroll. */
+  readonly minVisibleAnswers: number
+}
+
+interface Screen {
+  readonly name: 'laptop' | 'phone' | 'projector'
+  readonly size: { readonly width: number; readonly height: number }
+  readonly limits?: PageLimits
+}
+
+const SCREENS: readonly Screen[] = [
+  { name: 'laptop', size: { width: 1366, height: 768 } },
+  {
+    name: 'phone',
+    size: { width: 390, height: 844 },
+    limits: { minFontSizes: phoneFontSizes, minVisibleAnswers: 1 },
+  },
+  {
+    name: 'projector',
+    size: { width: 1024, height: 768 },
+    limits: { minFontSizes: projectorFontSizes, minVisibleAnswers: Number.POSITIVE_INFINITY },
+  },
+]
 
 /**
  * With `VITRINE_SCREENSHOTS=FOLDER`, saves a laptop screenshot of every step, and screenshots of each
@@ -33,61 +48,130 @@ const waitForLayout = ({ page }: VitrinePage): Promise<void> =>
  */
 const SCREENSHOT_FOLDER = process.env.VITRINE_SCREENSHOTS
 
-interface ScreenshotInfo {
-  readonly file: string
-  /** True for the step that represents the lesson in screenshots (`scenario.moment`). */
-  readonly isKeyStep: boolean
+/**
+ * Presses Continue or Back, and returns the lesson's new phase. Uses the API, because the page ignores a key
+ * press right after a question appears.
+ */
+const navigate = ({ page }: VitrinePage, direction: 'next' | 'back'): Promise<string | null> =>
+  page.evaluate(async (action) => {
+    await window.vitrine![action]()
+    return document.querySelector('.lesson')!.getAttribute('data-phase')
+  }, direction)
+
+/** Returns the diagram once it has been loaded, measured and laid out, and nothing is still fading in. */
+const waitForDiagram = ({ page }: VitrinePage): Promise<PageArea> =>
+  page.evaluateHandle(async () => {
+    const isRunning = ({ effect, playState }: Animation): boolean =>
+      effect?.getTiming().iterations !== Infinity && playState !== 'finished'
+    for (;;) {
+      const diagram = document.querySelector('#stage:not(:has(.detail-view-viewport:empty))')
+      for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
+      if (diagram?.checkVisibility() && !document.getAnimations().some(isRunning)) return diagram
+    }
+  })
+
+const findHiddenAnswers = ({ page }: VitrinePage, count: number): Promise<string[]> =>
+  page.evaluate(
+    (max) =>
+      [...document.querySelectorAll('.lesson-options button')].slice(0, max).flatMap((button) => {
+        const { x, y, width, height } = button.getBoundingClientRect()
+        const isVisible = button.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+        return isVisible ? [] : [`the answer "${button.textContent}" is hidden`]
+      }),
+    count,
+  )
+
+/** Checks what the page shows now. The diagram changes only with a new step, and not with a question. */
+async function findViolations(
+  vitrine: VitrinePage,
+  { name, limits }: Screen,
+  isNewStep: boolean,
+): Promise<readonly string[]> {
+  const diagram = await waitForDiagram(vitrine)
+  if (limits !== undefined) await expect(vitrine.continueButton).toBeInViewport({ ratio: 1 })
+  const checks = [findBrokenWords(diagram)]
+  if (isNewStep) checks.push(findIllegibleDiagramText(diagram, MIN_FONT_SIZE))
+  if (name === 'laptop') checks.push(findContrastViolations(diagram))
+  if (limits !== undefined)
+    checks.push(
+      findHiddenLabels({ diagram }),
+      findUndersizedText(vitrine, limits.minFontSizes),
+      findBrokenWords(vitrine.continueButton),
+      findHiddenAnswers(vitrine, limits.minVisibleAnswers),
+    )
+  return (await Promise.all(checks)).flat()
 }
 
-async function findViolationsOnAllScreens(
+/** Checks every step from the first to the recap, or from the recap back to the first. */
+async function findViolationsInSteps(
   vitrine: VitrinePage,
-  { file, isKeyStep }: ScreenshotInfo,
+  { name, scenario, steps }: (typeof lessons)[number],
+  screen: Screen,
+  direction: 'next' | 'back',
 ): Promise<readonly string[]> {
-  const { page, diagram, texts, language } = vitrine
+  const { page, language } = vitrine
   const violations: string[] = []
-  for (const { name, size } of SCREENS) {
-    await page.setViewportSize(size)
-    if (name === 'projector') await page.keyboard.press('Alt+p')
-    await diagram.waitFor()
-    await waitForLayout(vitrine)
-    if (SCREENSHOT_FOLDER !== undefined && (isKeyStep || (name === 'laptop' && language === 'en')))
-      await page.screenshot({ path: `${SCREENSHOT_FOLDER}/${file}-${name}-${language}.png` })
-    const findViolations = async (): Promise<readonly string[]> => [
-      ...(await findIllegibleDiagramText(diagram, MIN_FONT_SIZE)),
-      ...(await findBrokenWords(diagram)),
-      ...(name === 'laptop' ? await findContrastViolations(diagram) : []),
-    ]
-    // Part of the diagram may still be loading, so report only the violations that remain after it settles.
-    if ((await findViolations()).length === 0) continue
-    await vitrine.waitUntilSettled()
-    violations.push(...(await findViolations()).map((violation) => `${name}, ${language}: ${violation}`))
+  const diagramOnly = { name: screen.name, size: screen.size }
+
+  async function check(step: number, requirements: Screen, isNewStep = true): Promise<void> {
+    if ((await findViolations(vitrine, requirements, isNewStep)).length > 0) {
+      // Part of the diagram may still be loading, so report only the violations that remain after it settles.
+      await vitrine.waitUntilSettled()
+      for (const violation of await findViolations(vitrine, requirements, isNewStep))
+        violations.push(`step ${step}, ${screen.name}, ${language}: ${violation}`)
+    }
+    if (SCREENSHOT_FOLDER === undefined || !isNewStep) return
+    const isKeyStep = steps[step - 1]!.ids.includes(scenario.moment ?? '')
+    const file = `${name}-${String(step).padStart(2, '0')}-${screen.name}-${language}.png`
+    if (isKeyStep || (screen.name === 'laptop' && language === 'en'))
+      await page.screenshot({ path: `${SCREENSHOT_FOLDER}/${file}` })
   }
-  await vitrine.button(texts.app.stopPresenting).dispatchEvent('click')
-  await page.setViewportSize(LAPTOP)
+
+  async function goForward(): Promise<void> {
+    let step = 1
+    await check(step, diagramOnly)
+    for (;;) {
+      const phase = await navigate(vitrine, 'next')
+      if (phase === 'end') return expect(step).toBe(steps.length)
+      if (phase === 'words') await check(++step, screen)
+      else if (screen.limits !== undefined) await check(step, screen, false)
+    }
+  }
+
+  /** Going back also clears the answers, so the next screen shows the questions again. */
+  async function goBack(): Promise<void> {
+    for (let step = steps.length; step >= 1; step--) {
+      while ((await navigate(vitrine, 'back')) !== 'words');
+      await check(step, diagramOnly)
+    }
+  }
+
+  // Each language is checked in a different theme.
+  await page.emulateMedia({ colorScheme: language === 'en' ? 'light' : 'dark' })
+  if (screen.name === 'projector') await page.keyboard.press('Alt+p')
+  await vitrine.waitUntilSettled()
+  await (direction === 'next' ? goForward() : goBack())
+  if (screen.name === 'projector')
+    await vitrine.button(vitrine.texts.app.stopPresenting).dispatchEvent('click')
   return violations
 }
 
-for (const { name, scenario, steps } of sampleRowsWithChanged(lessons, 31, ({ path }) => path, 1))
-  test(`every diagram of ${name} is legible`, async ({ page, open }) => {
+const lessonsByLength = lessons.toSorted((a, b) => b.steps.length - a.steps.length)
+
+for (const lesson of sampleRowsWithChanged(lessonsByLength, 17, ({ path }) => path))
+  test(`every diagram of ${lesson.name} is legible`, async ({ page, open }) => {
     test.setTimeout(400_000)
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    await page.setViewportSize(LAPTOP)
-    let vitrine = await open({ query: { scenario: name } })
+    const language = languages[lessonsByLength.indexOf(lesson) % languages.length]!
+    let vitrine = await open({ language, query: { scenario: lesson.name } })
     const violations: string[] = []
-    for (let step = 1; step <= steps.length; step++) {
-      while ((await vitrine.state()).lesson?.beat !== step) await page.evaluate(() => window.vitrine!.next())
-      const screenshotInfo = {
-        file: `${name}-${String(step).padStart(2, '0')}`,
-        isKeyStep: steps[step - 1]!.ids.includes(scenario.moment ?? ''),
-      }
-      const stepViolations = [...(await findViolationsOnAllScreens(vitrine, screenshotInfo))]
-      // Each step is checked in both themes, one for each language.
-      await page.emulateMedia({ colorScheme: vitrine.language === 'en' ? 'dark' : 'light' })
+    for (const screen of SCREENS) {
+      await page.setViewportSize(screen.size)
+      violations.push(...(await findViolationsInSteps(vitrine, lesson, screen, 'next')))
       vitrine = await vitrine.switchLanguage()
-      stepViolations.push(...(await findViolationsOnAllScreens(vitrine, screenshotInfo)))
-      violations.push(...stepViolations.map((violation) => `step ${step}, ${violation}`))
+      violations.push(...(await findViolationsInSteps(vitrine, lesson, screen, 'back')))
     }
-    expect(violations).toEqual([])
+    expect([...new Set(violations)]).toEqual([])
   })
 
 test('the checks find clipped, broken and invisible text', async ({ page }) => {

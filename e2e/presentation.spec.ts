@@ -1,45 +1,10 @@
 // Tests presentation mode and phones: a presentation remote (PageUp and PageDown) is enough to run a whole
-// lesson, and the elements that each step focuses on are legible.
+// lesson, and the elements that each step focuses on are legible. `diagrams.spec.ts` checks every lesson.
 
 import { sampleRows } from '../src/session/testing/sample.ts'
 import { findBrokenWords } from './broken-words.ts'
-import { lessons } from './lesson-list.ts'
-import type { VitrinePage } from './vitrine-page.ts'
+import { findUndersizedText, projectorFontSizes } from './undersized-text.ts'
 import { expect, findHiddenLabels, languages, test } from './vitrine-page.ts'
-
-/** Minimum font sizes in pixels, for labels in the diagram and for all other text. */
-const projectorFontSizes = { diagram: 16, elsewhere: 20 }
-/** `e2e/a11y.spec.ts` checks the lesson text on a phone. */
-const phoneFontSizes = { diagram: 11, elsewhere: 0 }
-
-/** Finds visible text that renders smaller than `minFontSizes`, taking the diagram's zoom into account. */
-const findUndersizedText = (
-  { page }: VitrinePage,
-  minFontSizes: typeof projectorFontSizes,
-): Promise<string[]> =>
-  page.evaluate((pixels) => {
-    const getScale = (element: Element): number => {
-      if (element instanceof SVGGraphicsElement) return Math.abs(element.getScreenCTM()?.d ?? 1)
-      const viewport = element.closest('.react-flow__viewport')
-      return viewport === null ? 1 : new DOMMatrix(getComputedStyle(viewport).transform).d
-    }
-    const violations = new Set<string>()
-    const walker = document.createTreeWalker(document, NodeFilter.SHOW_TEXT)
-    for (let text = walker.nextNode(); text !== null; text = walker.nextNode()) {
-      const element = text.parentElement
-      const content = text.textContent?.trim() ?? ''
-      if (element === null || content === '' || element.closest('.visually-hidden, .skip') !== null) continue
-      if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue
-      const range = document.createRange()
-      range.selectNodeContents(text)
-      const { width, left, right, top, bottom } = range.getBoundingClientRect()
-      const isInViewport = width > 0 && right > 0 && bottom > 0 && left < innerWidth && top < innerHeight
-      const size = Number.parseFloat(getComputedStyle(element).fontSize) * getScale(element)
-      const minSize = element.closest('#stage') === null ? pixels.elsewhere : pixels.diagram
-      if (isInViewport && size < minSize - 0.05) violations.add(`${content}: ${size.toFixed(1)} px`)
-    }
-    return [...violations]
-  }, minFontSizes)
 
 // `npm test -- --all` tests one language on a projector and the other on a phone. `npm run test:full` tests
 // both languages on a projector.
@@ -174,86 +139,6 @@ test('in presentation mode, playback pauses when a problem appears', async ({ pa
   await page.waitForTimeout(1_000)
   expect((await vitrine.state()).now).toBe(now)
 })
-
-interface Screen {
-  readonly width: number
-  readonly height: number
-  readonly query: Readonly<Record<string, string>>
-  readonly minFontSizes: typeof projectorFontSizes
-  /**
-   * How many of a question's answers must be visible without scrolling. A presentation remote can't scroll.
-   */
-  readonly minVisibleAnswers: number
-}
-
-const findHiddenAnswers = ({ column }: VitrinePage, count: number): Promise<string[]> =>
-  column.locator('.lesson-options button').evaluateAll(
-    (buttons, max) =>
-      buttons.slice(0, max).flatMap((button) => {
-        const { x, y, width, height } = button.getBoundingClientRect()
-        const isVisible = button.contains(document.elementFromPoint(x + width / 2, y + height / 2))
-        return isVisible ? [] : [`the answer "${button.textContent}" is hidden`]
-      }),
-    count,
-  )
-
-const screens: Readonly<Record<string, Screen>> = {
-  'a projector': {
-    width: 1024,
-    height: 768,
-    query: { present: '1' },
-    minFontSizes: projectorFontSizes,
-    minVisibleAnswers: Number.POSITIVE_INFINITY,
-  },
-  'a phone': { width: 390, height: 844, query: {}, minFontSizes: phoneFontSizes, minVisibleAnswers: 1 },
-}
-
-/**
- * Each lesson is tested on both screens, in a different language on each. The first case is the longest
- * lesson, in Chinese on a phone.
- */
-const legibilityCases = lessons
-  .toSorted((a, b) => b.steps.length - a.steps.length)
-  .flatMap(({ name }, index) =>
-    Object.entries(screens)
-      .toReversed()
-      .map(([screen, screenConfig], screenIndex) => ({
-        name,
-        screen,
-        screenConfig,
-        language: languages[(index + screenIndex + 1) % 2]!,
-      })),
-  )
-
-for (const testCase of sampleRows(legibilityCases, legibilityCases.length))
-  test(`on ${testCase.screen}, every step of ${testCase.name} is legible (${testCase.language})`, async ({
-    page,
-    open,
-  }) => {
-    const { screenConfig, name, language } = testCase
-    await page.setViewportSize(screenConfig)
-    await page.emulateMedia({ reducedMotion: 'reduce' })
-    const vitrine = await open({ language, query: { scenario: name, ...screenConfig.query } })
-    const { continueButton, recap } = vitrine
-    const violations: string[] = []
-    for (;;) {
-      const { lesson } = await vitrine.state()
-      // Use the API, because the page ignores a key press right after a question appears.
-      await page.evaluate(() => window.vitrine!.next())
-      await vitrine.waitUntilSettled()
-      if (await recap.isVisible()) break
-      await expect(continueButton).toBeInViewport({ ratio: 1 })
-      for (const violation of [
-        ...(await findHiddenLabels(vitrine)),
-        ...(await findUndersizedText(vitrine, screenConfig.minFontSizes)),
-        ...(await findBrokenWords(vitrine.diagram)),
-        ...(await findBrokenWords(continueButton)),
-        ...(await findHiddenAnswers(vitrine, screenConfig.minVisibleAnswers)),
-      ])
-        violations.push(`after step ${lesson?.beat}: ${violation}`)
-    }
-    expect([...new Set(violations)]).toEqual([])
-  })
 
 /** The steps with the narrowest elements: the user's box, and a dead container on one of four machines. */
 const NARROW_STEPS = [

@@ -12,6 +12,7 @@ import { getGoalId } from '../src/ui/course/learning-path/progress.ts'
 import { catalogs } from '../src/ui/i18n/catalog.ts'
 import type { ViewName } from '../src/ui/store/mode.ts'
 import { waitForAnimations } from './accessible.ts'
+import type { PageArea } from './page-area.ts'
 import { test as base } from './shared-profile.ts'
 
 export const languages: readonly Language[] = ['en', 'zh-CN']
@@ -332,7 +333,7 @@ export class VitrinePage {
 }
 
 /** Finds diagram items whose labels are covered or outside the diagram. */
-export const findHiddenLabels = ({ diagram }: VitrinePage): Promise<string[]> =>
+export const findHiddenLabels = ({ diagram }: { readonly diagram: PageArea }): Promise<string[]> =>
   diagram.evaluate((root) => {
     const bounds = root.getBoundingClientRect()
     const findLabelRange = (item: Element): Range | null => {
