@@ -42,6 +42,10 @@ export default defineConfig(({ mode }) => {
       maxWorkers: 2,
       testTimeout: 180_000,
       hookTimeout: 180_000,
+      // `npm test -- --lesson NAME` selects its tests with this pattern (see scripts/run/tiers/course-item.mjs).
+      testNamePattern: process.env.VITRINE_UNIT_PATTERN ?? '',
+      // Titles must contain the full name of a lesson or exercise. By default, `$name` is cut at 40 characters.
+      chaiConfig: { truncateThreshold: 120 },
       passWithNoTests: false,
       exclude: [...SKIPPED_FILES],
       projects: [

@@ -11,8 +11,12 @@ import { COMPILED_DIR, NEVER_COMPILED, SETUP_FILE, SKIPPED_FILES } from './unit-
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
+/** `npm test -- --lesson NAME` compiles only the tests whose paths start with one of these prefixes. */
+const prefixes = (process.env.VITRINE_UNIT_PATHS ?? '').split(',')
+
 const tests = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
   .map((file) => normalizePath(join('src', file)))
+  .filter((file) => prefixes.some((prefix) => file.startsWith(prefix)))
   .filter(
     (file) => /\.test\.tsx?$/.test(file) && !NEVER_COMPILED.includes(file) && !SKIPPED_FILES.includes(file),
   )

@@ -29,3 +29,24 @@ test('rejects unknown parts and options', () => {
   expect(() => readTestOptions(['--only', 'units'])).toThrow('--only units: expected')
   expect(() => readTestOptions(['--fast'])).toThrow('Usage: npm test')
 })
+
+test.each([
+  ['lesson', 'dns', ['unit', 'e2e']],
+  ['exercise', 'first-page', ['unit']],
+])('--%s %s disables sampling', (kind, name, parts) => {
+  expect(readTestOptions([`--${kind}`, name])).toEqual({
+    isAll: false,
+    isFull: true,
+    parts,
+    item: { kind, name },
+  })
+})
+
+test.each(['--all', '--full', '--shard=1/2', '--lesson=drain', '--exercise=first-page', '--only=static'])(
+  'rejects --lesson with %s',
+  (option) => {
+    expect(() => readTestOptions(['--lesson', 'dns', option])).toThrow(
+      /checks one lesson|expected unit or e2e/,
+    )
+  },
+)

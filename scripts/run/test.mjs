@@ -1,7 +1,7 @@
 // Implements `npm test` and `npm run test:full`: installs missing packages, runs every check even if one
 // fails, and prints the totals. `npm test` runs the quick tier: the fast tests and those related to local
-// changes. `--all` runs every file but samples large test tables, and `test:full` runs every row. Reports are
-// written to .cache/reports/.
+// changes. `--all` runs every file but samples large test tables, and `test:full` runs every row. `--lesson`
+// and `--exercise` run every row for one item of the course. Reports are written to .cache/reports/.
 
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -15,14 +15,17 @@ import { canInstallClients } from './real-clients.mjs'
 import { listSlowest, parsePlaywrightTimes, parseVitestTimes } from './slowest.mjs'
 import { readTestOptions } from './test-options.mjs'
 import { buildQuickPattern, findMissingTags } from './tiers/browser-tests.mjs'
+import { buildTitlePattern, COURSE_TESTS, ITEM_TESTS, LESSON_SPECS } from './tiers/course-item.mjs'
 import { describeAdded, describeSkipped } from './tiers/describe-plan.mjs'
 
-const { isAll, isFull, parts, shard } = readTestOptions(process.argv.slice(3))
+const { isAll, isFull, parts, shard, item } = readTestOptions(process.argv.slice(3))
 const shardArgs = shard === undefined ? [] : [`--shard=${shard}`]
 const pageDir = join(root, 'dist')
-const reportsDir = join(root, '.cache', 'reports', isFull ? 'full' : isAll ? 'sample' : 'quick')
+const tier = isFull ? 'full' : isAll ? 'sample' : 'quick'
+const reportsDir = join(root, '.cache', 'reports', item?.kind ?? tier)
 const planFile = join(reportsDir, 'plan.json')
 const unitReport = join(reportsDir, 'unit.json')
+const courseReport = join(reportsDir, 'course.json')
 const e2eReport = join(reportsDir, 'e2e.json')
 /** @param {string} engine */
 const engineReport = (engine) => join(reportsDir, `${engine}.json`)
@@ -70,23 +73,47 @@ async function planQuickTier() {
   return JSON.parse(readFileSync(planFile, 'utf8'))
 }
 
-async function runUnitTests() {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]
+/**
+ * @param {string} report the path of the JSON report
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ */
+async function runVitest(report, args, env) {
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
   // Enlarge V8's young generation in the programs that tests start. vitest.config.ts covers the tests themselves.
   const nodeOptions = `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=64`
+  const status = await runNpmScript('unit', [...args, ...reporters], { ...env, NODE_OPTIONS: nodeOptions })
+  return countVitest(readIfExists(report), status)
+}
+
+/**
+ * @param {string} report the path of the JSON report
+ * @param {readonly string[]} paths prefixes of the test files' paths
+ */
+const runSelectedTests = (report, paths, titlePattern = '') =>
+  runVitest(report, [...paths, '--hideSkippedTests'], {
+    VITRINE_UNIT_PATHS: paths.join(','),
+    VITRINE_UNIT_PATTERN: titlePattern,
+  })
+
+function runUnitTests() {
+  if (item !== undefined) return runSelectedTests(unitReport, ITEM_TESTS[item.kind], buildTitlePattern(item))
   // The quick tier doesn't build the complete page, so the package test builds its own if it runs.
-  const tierEnv = isAll ? { VITRINE_BUILT_PAGE: pageDir } : { VITRINE_QUICK_PLAN: planFile }
-  const env = { ...tierEnv, NODE_OPTIONS: nodeOptions }
-  const status = await runNpmScript('unit', [...reporters, ...shardArgs], env)
-  return countVitest(readIfExists(unitReport), status)
+  const env = isAll ? { VITRINE_BUILT_PAGE: pageDir } : { VITRINE_QUICK_PLAN: planFile }
+  return runVitest(unitReport, shardArgs, env)
 }
 
 async function runEndToEndTests() {
-  const tierEnv = plan === undefined ? {} : { VITRINE_E2E_PATTERN: buildQuickPattern(plan.changedSpecs) }
-  const env = { ...tierEnv, VITRINE_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport }
-  const status = await runNpmScript('e2e:built', ['--reporter=list,json', ...shardArgs], env)
+  const env = {
+    ...(plan && { VITRINE_E2E_PATTERN: buildQuickPattern(plan.changedSpecs) }),
+    ...(item && { VITRINE_E2E_PATTERN: buildTitlePattern(item) }),
+    VITRINE_CHROMIUM: ensureChromium(),
+    PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport,
+  }
+  const args = item === undefined ? shardArgs : LESSON_SPECS
+  const status = await runNpmScript('e2e:built', ['--reporter=list,json', ...args], env)
   const { passed, failed } = countPlaywright(readIfExists(e2eReport), status)
-  const missingTags = isAll ? [] : findMissingTags(readIfExists(e2eReport))
+  const missingTags = plan === undefined ? [] : findMissingTags(readIfExists(e2eReport))
   for (const tag of missingTags) console.error(`No browser test with the tag ${tag} has run.`)
   return { passed, failed: failed + missingTags.length }
 }
@@ -121,7 +148,7 @@ async function compareKubectl() {
 const bufferedCheck = (script) => async () => countCheck(await runNpmScript(script, [], {}, 'pipe'))
 
 /** A changed browser test may need files that the quick build omits. */
-const getQuickTierBuildScript = () => (plan?.changedSpecs.length === 0 ? 'build:quick' : 'build')
+const getQuickTierBuildScript = () => ((plan?.changedSpecs.length ?? 0) === 0 ? 'build:quick' : 'build')
 
 /**
  * The checks in a group run concurrently. With `--all`, every part needs the build. In the quick tier, only
@@ -139,6 +166,9 @@ const groups = [
           { title: 'Build', run: bufferedCheck('build') },
         ]
       : [{ title: 'Build', part: 'e2e', run: () => bufferedCheck(getQuickTierBuildScript())() }]),
+    ...(item === undefined
+      ? []
+      : [{ title: 'Course content', part: 'unit', run: () => runSelectedTests(courseReport, COURSE_TESTS) }]),
   ],
   [{ title: 'Unit tests', part: 'unit', run: runUnitTests }],
   [{ title: 'End-to-end tests', part: 'e2e', run: runEndToEndTests }],
@@ -174,7 +204,7 @@ for (const folder of willBuildPage ? [pageDir, reportsDir] : [reportsDir])
   rmSync(folder, { recursive: true, force: true })
 mkdirSync(reportsDir, { recursive: true })
 
-const plan = isAll ? undefined : await planQuickTier()
+const plan = tier === 'quick' ? await planQuickTier() : undefined
 if (plan !== undefined) console.log(describeAdded(plan).join('\n'))
 
 const results = []
@@ -190,7 +220,7 @@ const slowest = listSlowest([
 ])
 if (slowest.length > 0) console.log(`\n=== Slowest files\n${slowest.join('\n')}`)
 const failedTests = [
-  ...listVitestFailures(readIfExists(unitReport)),
+  ...[courseReport, unitReport].map(readIfExists).flatMap(listVitestFailures),
   ...browserReports.flatMap(listPlaywrightFailures),
 ]
 if (failedTests.length > 0) console.log(`\n=== Failed tests\n${failedTests.join('\n')}`)

@@ -174,9 +174,15 @@ const testedStops = (isFullRun ? PARTS : PARTS.slice(0, 1)).flatMap(({ stops }) 
 
 describe('a learner who follows the primary button and completes every activity', () => {
   const browser = new FakeBrowser()
-  let next = findNextActivity(browser.progress)
+  let next: Activity | null | undefined
 
   test.each(testedStops)('reaches $id and solves it', async (stop) => {
+    if (next === undefined) {
+      // A run for a single lesson or exercise starts in the middle of the path.
+      for (const earlierStop of STOPS.slice(0, STOPS.indexOf(stop)))
+        browser.progress = withSolved(browser.progress, earlierStop, false)
+      next = findNextActivity(browser.progress)
+    }
     expect(next).toEqual({ kind: stop.kind, stop })
     next = await solve(browser, next!)
     if (next?.stop === stop) {

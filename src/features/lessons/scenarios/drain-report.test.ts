@@ -7,7 +7,7 @@ import { TestBackend } from '../../../entrypoints/backend/testing/test-backend.t
 import { RunPool } from '../../../session/shared/run-pool.ts'
 import { RehearsalRun } from '../../rehearsals/shared/rehearsal-run.ts'
 
-test('the cluster survives both drains, and the only finding is the cart’s Recreate strategy', async () => {
+test('drain: the cluster survives both drains, and the only finding is the cart’s Recreate strategy', async () => {
   const client = await TestBackend.open({ scenario: 'drain' })
   await client.call('seek', { step: 'cart' })
   const history = await client.call('export', 'history')

@@ -19,13 +19,13 @@ async function runExperiment(
   return iteration.value as ExperimentRunView
 }
 
-test('a Pod rejected by the quota gets a lane and is mentioned in the summary', async () => {
+test('limits: a Pod rejected by the quota gets a lane and is mentioned in the summary', async () => {
   const { lanes, result } = await runExperiment('limits', { cpu: '200m', memory: '384Mi' })
   expect(lanes.map(({ spans }) => spans.map(({ state }) => state))).toEqual([['ready'], ['refused']])
   expect(result?.sentence.en).toContain('rejected')
 })
 
-test('members behind a slow link are flagged, and writes that wait for them count as slow, not failed', async () => {
+test('etcd-speed: members behind a slow link are flagged, and writes that wait for them count as slow, not failed', async () => {
   const { lanes, requests } = await runExperiment('etcd-speed', { followers: 2, milliseconds: 50 })
   const slowLinkLanes = lanes.filter(({ spans }) => spans.at(-1)?.hasSlowLink)
   expect(slowLinkLanes.map(({ spans }) => spans[0]?.label?.en)).toEqual(['follower', 'follower'])
@@ -33,7 +33,7 @@ test('members behind a slow link are flagged, and writes that wait for them coun
   expect(requests?.slow).toEqual(requests?.lost)
 })
 
-test('a restarted container is shown as starting while the Pod status still reports ready', async () => {
+test('probes: a restarted container is shown as starting while the Pod status still reports ready', async () => {
   const { lanes } = await runExperiment('probes', {
     periodSeconds: 5,
     failureThreshold: 3,
