@@ -110,6 +110,28 @@ test('a failed chunk load shows an error with a retry button instead of a blank 
 test.describe('without the service worker', () => {
   test.use({ serviceWorkers: 'block' })
 
+  test('Ctrl+C withdraws a command whose code fails to download, and the rest keeps working', async ({
+    page,
+    open,
+    expectedErrors,
+  }) => {
+    expectedErrors.push('ERR_FAILED', 'helm-')
+    await page.route(/\/helm-[^/]*\.js$/, (route) => route.abort())
+    // jq comes after helm in the prefetch.
+    const jqPrefetch = page.waitForRequest(/compile-.*\.js$/, { timeout: 0 })
+    const vitrine = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
+    await vitrine.terminalInput.fill('touch canceled; helm list')
+    await vitrine.terminalInput.press('Enter')
+    const notice = page.getByText(vitrine.texts.app.downloadFailed)
+    await expect(notice).toBeVisible()
+    await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
+    await vitrine.terminalInput.press('Control+c')
+    await expect(notice).toBeHidden()
+    const { stdout } = await page.evaluate(() => window.vitrine!.shell('ls; kubectl get node node-1 -o name'))
+    expect(stdout).toBe('node/node-1\n')
+    await jqPrefetch
+  })
+
   test('a command whose code fails to download runs after "Try again", and earlier work is kept', async ({
     page,
     open,

@@ -30,8 +30,8 @@ const BACKEND_MODULES = {
 type BackendModuleName = keyof typeof BACKEND_MODULES
 type BackendModule<Name extends BackendModuleName> = Awaited<ReturnType<(typeof BACKEND_MODULES)[Name]>>
 
-/** Runs `load`, and repeats it until its downloads succeed. */
-export type Download = <T>(load: () => Promise<T>) => Promise<T>
+/** Runs `load`, and repeats it until its downloads succeed. Rejects with the reason of `signal` if it aborts. */
+export type Download = <T>(load: () => Promise<T>, signal?: AbortSignal) => Promise<T>
 
 /** These are large, and few sessions run them. */
 const RARE_MODULES: readonly string[] = ['helm', 'jq']
@@ -60,9 +60,6 @@ async function loadModule(name: string): Promise<void> {
 
 export const loadModules = (names: readonly string[]): Promise<unknown> => Promise.all(names.map(loadModule))
 
-/**
- * Call this before changing the session, because the worker repeats the whole call if the module is missing.
- * @throws if the module is not loaded
- */
+/** @throws if the module is not loaded. The worker then undoes the call, loads the module and repeats the call. */
 export const getModule = <Name extends BackendModuleName>(name: Name): BackendModule<Name> =>
   lazyCode.get({ name })

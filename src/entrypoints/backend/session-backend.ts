@@ -37,6 +37,7 @@ import { lazyCode } from './lazy-code.ts'
 import { ALL_MODULES, getModule, loadModules } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
 import { loadScenariosToOpen, openExercise, openScenario } from './open-session.ts'
+import { saveFields, saveSession } from './savepoint.ts'
 import { Snapshotter } from './snapshots.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
@@ -294,6 +295,17 @@ export class SessionBackend {
     const { current } = this
     if (current === null || current.frameBuilder.failure !== null) return undefined
     return this.snapshots.takeIfDue(current, current.player.playing, nowMillis)
+  }
+
+  /** Returns a function that undoes everything after this call. */
+  savepoint(): () => void {
+    const { current } = this
+    const resetFields = saveFields([this, this.snapshots, current, current?.player, current?.frameBuilder])
+    const resetSession = current && saveSession(current)
+    return () => {
+      resetFields()
+      resetSession?.()
+    }
   }
 
   get playing(): boolean {

@@ -68,7 +68,7 @@ async function typeLine(line: string): Promise<OutputView> {
   assertScenarioOpen()
   // React defers suspended components while frames keep arriving, so load the terminal before running the
   // command.
-  const [{ getLessonCommand, runLine }] = await Promise.all([
+  const [{ getLessonCommand, runLine, WITHDRAWN_OUTPUT }] = await Promise.all([
     import('../../ui/page/panels/kubectl/terminal.ts'),
     KubectlPanel.load(),
     CommandBar.load(),
@@ -79,8 +79,8 @@ async function typeLine(line: string): Promise<OutputView> {
   // A lesson only shows the terminal once the user types.
   if (output !== null && useView.getState().lesson?.isOffScript === true)
     useMode.setState({ isTerminalOpen: true })
-  // `clear` runs no command, so there is nothing to wait for.
-  if (line.trim() === 'clear') return output ?? getLastOutput()
+  // Neither `clear` nor a withdrawn line runs a command, so there is nothing to wait for.
+  if (line.trim() === 'clear' || output === WITHDRAWN_OUTPUT) return output ?? getLastOutput()
   await waitForView(
     ({ clock, lesson }) => lesson?.phase !== 'moving' && (!clock.playing || hasPromptSince(previousSeq)),
   )

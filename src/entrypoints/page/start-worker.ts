@@ -40,16 +40,17 @@ export function startWorker(): WorkerLike {
 }
 
 const waitingWorkers = new Set<Worker>()
+let hideNotice = (): void => {}
 
-async function offerDownloadRetry(worker: Worker): Promise<void> {
-  waitingWorkers.add(worker)
+async function updateRetryNotice(): Promise<void> {
   const { app } = await loadTexts(useSettings.getState().language)
+  if (waitingWorkers.size === 0) return hideNotice()
   const run = (): void => {
-    dismiss()
+    hideNotice()
     for (const waitingWorker of waitingWorkers) waitingWorker.postMessage({ type: 'retry-download' })
     waitingWorkers.clear()
   }
-  const dismiss = showNotice(app.downloadFailed, {
+  hideNotice = showNotice(app.downloadFailed, {
     severity: 'blocking',
     actions: [{ label: app.retry, run }],
   })
@@ -57,13 +58,15 @@ async function offerDownloadRetry(worker: Worker): Promise<void> {
 
 /**
  * Offers to repeat a download that failed in a worker. Several workers may be waiting, and they share one notice.
- * Call this before adding other listeners, because it hides the worker's `download-failed` messages from them.
+ * Call this before adding other listeners, because it hides the worker's `download-status` messages from them.
  */
 function withDownloadRetry(worker: Worker): Worker {
   worker.addEventListener('message', (event) => {
-    if (event.data?.type !== 'download-failed') return
+    if (event.data?.type !== 'download-status') return
     event.stopImmediatePropagation()
-    void offerDownloadRetry(worker)
+    if (event.data.hasFailed) waitingWorkers.add(worker)
+    else waitingWorkers.delete(worker)
+    void updateRetryNotice()
   })
   return worker
 }

@@ -3,6 +3,7 @@
 // remember a failed import for as long as the worker lives, whereas a failed `fetch` can be repeated.
 
 import { DOWNLOAD_LOCK } from '../../session/protocol/download-lock.ts'
+import type { Download } from '../backend/load-modules.ts'
 
 export class DownloadError extends Error {
   override readonly name = 'DownloadError'
@@ -65,17 +66,52 @@ export function prefetch<T>(load: () => T): T {
   }
 }
 
-/** Runs `load`. Whenever a download fails, waits for `onFailure` and runs it again. */
-export async function retryDownloads<T>(
-  load: () => Promise<T>,
-  onFailure: () => Promise<unknown>,
-): Promise<T> {
-  for (;;) {
+/** Tracks the downloads that an operation waits for. */
+export class Downloader {
+  /** The number of downloads in progress, excluding those that have failed. */
+  activeCount = 0
+  private readonly pendingRetries = new Set<() => void>()
+  private readonly onStatus: (hasFailed: boolean) => void
+
+  /** @param onStatus called with true when a download waits for `retry`, and with false once none does */
+  constructor(onStatus: (hasFailed: boolean) => void) {
+    this.onStatus = onStatus
+  }
+
+  readonly download: Download = async (load, signal) => {
+    const aborted = new Promise<never>((_, reject) =>
+      signal?.addEventListener('abort', () => reject(signal.reason)),
+    )
+    for (;;) {
+      this.activeCount++
+      try {
+        return await Promise.race([load(), aborted])
+      } catch (error) {
+        if (!(error instanceof DownloadError)) throw error
+      } finally {
+        this.activeCount--
+      }
+      await this.waitForRetry(aborted)
+    }
+  }
+
+  /** Repeats the downloads that have failed. */
+  retry(): void {
+    for (const resume of this.pendingRetries) resume()
+  }
+
+  private async waitForRetry(aborted: Promise<never>): Promise<void> {
+    let resume = (): void => {}
+    const retried = new Promise<void>((resolve) => {
+      resume = resolve
+    })
+    this.pendingRetries.add(resume)
+    this.onStatus(true)
     try {
-      return await load()
-    } catch (error) {
-      if (!(error instanceof DownloadError)) throw error
-      await onFailure()
+      await Promise.race([retried, aborted])
+    } finally {
+      this.pendingRetries.delete(resume)
+      if (this.pendingRetries.size === 0) this.onStatus(false)
     }
   }
 }

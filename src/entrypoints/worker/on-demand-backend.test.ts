@@ -10,7 +10,7 @@ import { lazyCode } from '../backend/lazy-code.ts'
 import type { Download } from '../backend/load-modules.ts'
 import { ALL_MODULES, isSimulationModule, loadModules } from '../backend/load-modules.ts'
 import { serveRuns } from '../backend/run-server.ts'
-import { DownloadError, downloadChunks, prefetch, retryDownloads } from './downloads.ts'
+import { DownloadError, Downloader, downloadChunks, prefetch } from './downloads.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 
 /** Some of these need a module at once, and others only while the cluster reacts. */
@@ -32,8 +32,8 @@ async function runSession(download: Download): Promise<readonly unknown[]> {
     results.push(await backend.call('kubectl', [{ line }]))
     await expect(backend.call('heal', ['nothing'])).rejects.toThrow()
     await backend.call('play', [{ speed: 10, mode: 'real' }])
-    for (let ticks = 0; ticks < 6; ticks++) await backend.change((current) => current.tick(100))
-    results.push(structuredClone(await backend.change((current) => current.frame())))
+    for (let ticks = 0; ticks < 6; ticks++) await backend.run((current) => current.tick(100))
+    results.push(structuredClone(await backend.run((current) => current.frame())))
     results.push(await backend.call('digest', []), await backend.call('share', []))
   }
   expect(onPanic).not.toHaveBeenCalled()
@@ -50,16 +50,17 @@ test.each(sampleRows([1, 2, 3, 4, 5, 6, 7, 8], 4))(
     unloadAll()
     const random = createSeededRandom(seed)
     const wait = () => new Promise((resolve) => setTimeout(resolve, 10 * random()))
-    const onFailure = vi.fn(wait)
+    const onFailure = vi.fn((): void => void wait().then(() => downloader.retry()))
+    const downloader = new Downloader(onFailure)
     const takeMissing = vi.spyOn(lazyCode, 'takeMissing').mockClear()
     const results = await runSession((load) =>
-      retryDownloads(async () => {
+      downloader.download(async () => {
         await wait()
         if (random() < 0.3) throw new DownloadError()
         // A prefetch may deliver any other module meanwhile.
         await loadModules(ALL_MODULES.filter(() => random() < 0.01))
         return load()
-      }, onFailure),
+      }),
     )
     expect(results).toEqual(expectedResults)
     expect(onFailure).toHaveBeenCalled()

@@ -1,11 +1,12 @@
-// Runs a backend whose code arrives while it is in use. If an operation misses a module, its result is
-// discarded, and it runs again once that module has arrived. A miss inside the simulation leaves a delivery
-// half handled, so the backend, which is deterministic, is first rebuilt from a journal of its operations.
-// The journal is dropped when all of the simulation's code has arrived, which normally takes seconds.
+// Runs a backend whose code arrives while it is in use. If an operation misses a module, it is undone, and it
+// runs again once that module has arrived. Other operations run in the meantime, and may withdraw it.
 
 import RECORDED_MODULES from '../../features/lessons/scenarios/golden/modules.json'
+import { INTERRUPT } from '../../linux/shell/system.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import { isSimpleValidCall } from '../../session/input/simple-calls.ts'
 import type { CallArguments, CallName, CallResult, OpenOptions } from '../../session/protocol/calls.ts'
+import { WITHDRAWN } from '../../session/protocol/calls.ts'
 import type { BackendOptions } from '../backend/backend-options.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import type { Download } from '../backend/load-modules.ts'
@@ -15,12 +16,12 @@ import {
   isSimulationModule,
   loadModules,
 } from '../backend/load-modules.ts'
+import { isReadOnlyCall } from '../backend/read-only-calls.ts'
 import { SessionBackend } from '../backend/session-backend.ts'
 
 /** It must use its modules synchronously, even if it returns a promise. */
 type Operation<T> = (backend: SessionBackend) => T | Promise<T>
 
-const SIMULATION_MODULES = ALL_MODULES.filter(isSimulationModule)
 /** The modules that each built-in scenario uses, as recorded by the tests. */
 const MODULES_BY_SCENARIO: ReadonlyMap<unknown, readonly string[]> = new Map(Object.entries(RECORDED_MODULES))
 /**
@@ -43,73 +44,98 @@ function listModulesToPreload(name: CallName, args: readonly unknown[]): readonl
   return [...schemas, ...scenarioModules]
 }
 
+/** After these calls, a waiting action would run in a different place from the one that it was meant for. */
+const NAVIGATION_CALLS: readonly CallName[] = [
+  'open',
+  'openApplication',
+  'next',
+  'back',
+  'goToStep',
+  'challenge',
+  'switchBranch',
+]
+
+const isLineCall = (name: CallName | undefined): boolean => name === 'kubectl' || name === 'submitAttempt'
+
+const createWithdrawal = (): CommandError =>
+  new CommandError(WITHDRAWN, {
+    en: 'An action that was waiting for a download was canceled.',
+    'zh-CN': '已取消一个正在等待下载的操作。',
+  })
+
 export class OnDemandBackend {
-  private readonly options: BackendOptions
   private readonly download: Download
-  private backend: SessionBackend
-  private journal: Operation<unknown>[] = []
-  /** Non-null from a miss inside the simulation until the backend has been rebuilt. */
-  private recovery: Promise<void> | null = null
+  private readonly backend: SessionBackend
+  /**
+   * The operations that wait for a module of the simulation. An action has the name of its call, and aborting
+   * withdraws it. A query or a tick has none, and aborting repeats it.
+   */
+  private readonly waiting = new Map<AbortController, CallName | undefined>()
 
   constructor(options: BackendOptions, download: Download) {
-    const onOpening = (fraction: number): void => {
-      if (this.recovery === null) options.onOpening?.(fraction)
-    }
-    this.options = { ...options, onOpening }
     this.download = download
-    this.backend = new SessionBackend(this.options)
+    this.backend = new SessionBackend(options)
   }
 
-  async call<Name extends CallName>(name: Name, args: CallArguments<Name>): Promise<CallResult<Name>> {
-    // A remote cluster changes the session outside of any operation, so the journal couldn't rebuild it.
+  /**
+   * Rejects with the code `WITHDRAWN` if the call is withdrawn while it waits for a module. A ^C that withdraws
+   * a line rejects likewise, because neither reaches the simulation.
+   * @param onWait called when the call has been undone, and starts to wait for a module
+   */
+  async call<Name extends CallName>(
+    name: Name,
+    args: CallArguments<Name>,
+    onWait?: () => void,
+  ): Promise<CallResult<Name>> {
+    const isInterrupt = isLineCall(name) && Object(args[0]).line === INTERRUPT
+    if (isInterrupt && this.abortWaiting(isLineCall)) throw createWithdrawal()
+    if (NAVIGATION_CALLS.includes(name)) this.abortWaiting((action) => action !== undefined)
+    // A remote cluster changes the session outside of any operation, where a miss couldn't be undone.
     if (name === 'open' && 'attached' in Object(args[0])) await this.download(() => loadModules(ALL_MODULES))
     await this.download(() =>
       Promise.all([
         loadModules(listModulesToPreload(name, args)),
-        this.read((backend) => backend.loadInputs(name, args)),
+        this.run((backend) => backend.loadInputs(name, args)),
       ]),
     )
-    return this.change((backend) => backend.callAsync(name, args))
-  }
-
-  /** Runs an operation on which later ones may depend. It must have the same effect when it is repeated. */
-  change<T>(operation: Operation<T>): Promise<T> {
-    return this.run(operation, () => {
-      if (SIMULATION_MODULES.every((name) => lazyCode.has(name))) this.journal = []
-      else this.journal.push(operation)
-    })
-  }
-
-  /** Runs an operation that a rebuilt backend doesn't need to repeat. */
-  read<T>(operation: Operation<T>): Promise<T> {
-    return this.run(operation, () => {})
-  }
-
-  private async run<T>(operation: Operation<T>, onCompleted: () => void): Promise<T> {
-    for (;;) {
-      while (this.recovery !== null) await this.recovery
-      const result = this.attempt(operation)
-      const missing = lazyCode.takeMissing()
-      if (missing === undefined) {
-        onCompleted()
-        return result
-      }
-      if (isSimulationModule(missing)) this.recovery = this.rebuild(missing)
-      else await this.download(() => loadModules([missing]))
-    }
-  }
-
-  /** Runs an operation synchronously. The caller may ignore the outcome, even if it is an error. */
-  private attempt<T>(operation: Operation<T>): Promise<T> {
-    const result = new Promise<T>((resolve) => resolve(operation(this.backend)))
-    result.catch(() => {})
+    const action = isReadOnlyCall(name) ? undefined : name
+    const result = await this.run((backend) => backend.callAsync(name, args), action, onWait)
+    // The action may have removed the need for a module, as ^C does during `sleep 600; helm list`.
+    if (action !== undefined) this.abortWaiting((other) => other === undefined)
     return result
   }
 
-  private async rebuild(missing: string): Promise<void> {
-    await this.download(() => loadModules([missing]))
-    this.backend = new SessionBackend(this.options)
-    for (const operation of this.journal) void this.attempt(operation)
-    this.recovery = null
+  /** Runs an operation, and repeats it until it misses no module. Only `call` passes the other arguments. */
+  async run<T>(operation: Operation<T>, action?: CallName, onWait?: () => void): Promise<T> {
+    for (;;) {
+      const rollBack = this.backend.savepoint()
+      const result = new Promise<T>((resolve) => resolve(operation(this.backend)))
+      const missing = lazyCode.takeMissing()
+      if (missing === undefined) return result
+      result.catch(() => {})
+      rollBack()
+      onWait?.()
+      await this.waitForModule(missing, action)
+    }
+  }
+
+  private async waitForModule(name: string, action: CallName | undefined): Promise<void> {
+    const controller = new AbortController()
+    if (isSimulationModule(name)) this.waiting.set(controller, action)
+    try {
+      await this.download(() => loadModules([name]), controller.signal)
+    } catch (error) {
+      if (!controller.signal.aborted) throw error
+    } finally {
+      this.waiting.delete(controller)
+    }
+    if (controller.signal.aborted && action !== undefined) throw createWithdrawal()
+  }
+
+  /** Returns true if any operation matched. */
+  private abortWaiting(matches: (action: CallName | undefined) => boolean): boolean {
+    const matching = [...this.waiting].filter(([, action]) => matches(action))
+    for (const [controller] of matching) controller.abort()
+    return matching.length > 0
   }
 }

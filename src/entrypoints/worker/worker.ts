@@ -1,13 +1,13 @@
 // The page's backend, which runs in a Web Worker to keep the simulation off the main thread. It drives the
 // simulation from the wall clock, handles calls and sends frames.
 
-import type { BackendMessage, CallMessage, CallName, DownloadFailure } from '../../session/protocol/calls.ts'
+import type { BackendMessage, CallMessage, CallName, DownloadStatus } from '../../session/protocol/calls.ts'
 import type { RunnerMessage, RunnerRequest } from '../../session/protocol/runs.ts'
 import { toCallError } from '../backend/call-error.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import { ALL_MODULES, loadModules } from '../backend/load-modules.ts'
 import { isReadOnlyCall } from '../backend/read-only-calls.ts'
-import { downloadChunks, prefetch, retryDownloads } from './downloads.ts'
+import { Downloader, downloadChunks, prefetch } from './downloads.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 import { ServedCluster } from './served-cluster.ts'
 
@@ -21,26 +21,18 @@ const MAX_TICK_MILLIS = 100
 const LOOKAHEAD_SLICE_MILLIS = 20
 /** The pauses of the prefetch, which leave the network and the CPU to the page. */
 const PREFETCH_PAUSE_MILLIS = { afterOpen: 1_500, betweenModules: 200, afterFailure: 3_000 }
+/** The prefetch moves on from a module that takes this long, without aborting its download. */
+const PREFETCH_TIMEOUT_MILLIS = 10_000
 /** The page repeats these queries or checks their results, so later calls needn't wait for their code. */
 const BACKGROUND_CALLS: readonly CallName[] = ['logView', 'headlines', 'hint']
 
-const post = (message: BackendMessage | RunnerMessage | DownloadFailure): void => postMessage(message)
+const post = (message: BackendMessage | RunnerMessage | DownloadStatus): void => postMessage(message)
 const sleep = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis))
 
 Object.assign(globalThis, { downloadChunks })
 
-/** The downloads that wait for the user to select "Try again". */
-const pendingRetries: (() => void)[] = []
-let activeDownloadCount = 0
-
-function download<T>(load: () => Promise<T>): Promise<T> {
-  const waitForRetry = (): Promise<void> => {
-    post({ type: 'download-failed' })
-    return new Promise((resolve) => pendingRetries.push(resolve))
-  }
-  activeDownloadCount++
-  return retryDownloads(load, waitForRetry).finally(() => activeDownloadCount--)
-}
+const downloader = new Downloader((hasFailed) => post({ type: 'download-status', hasFailed }))
+const { download } = downloader
 
 const host = new OnDemandBackend(
   {
@@ -75,13 +67,17 @@ function singleFlight(task: () => Promise<void>): () => void {
 const startPrefetch = singleFlight(async () => {
   const { afterOpen, betweenModules, afterFailure } = PREFETCH_PAUSE_MILLIS
   await sleep(afterOpen)
-  for (const name of ['schemas', ...ALL_MODULES])
-    while (!lazyCode.has(name)) {
-      const isSettingUp = await host.read((backend) => backend.isSettingUp)
-      if (activeDownloadCount === 0 && !isSettingUp)
-        await prefetch(() => loadModules([name])).catch(() => sleep(afterFailure))
+  const queue = ['schemas', ...ALL_MODULES]
+  // A module that hasn't arrived is appended again, so that it doesn't block the others.
+  for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
+    if (lazyCode.has(name)) continue
+    while ((await host.run((backend) => backend.isSettingUp)) || downloader.activeCount > 0)
       await sleep(betweenModules)
-    }
+    const loaded = prefetch(() => loadModules([name])).catch(() => sleep(afterFailure))
+    await Promise.race([loaded, sleep(PREFETCH_TIMEOUT_MILLIS)])
+    queue.push(name)
+    await sleep(betweenModules)
+  }
   // From here on, the checks keep up with the simulation, so that their panel opens without a long replay.
   await host.call('checks', [])
 })
@@ -92,7 +88,7 @@ let isStale = false
 
 async function postFrame(): Promise<void> {
   const now = performance.now()
-  const [frame, snapshot] = await host.change((backend) => [backend.frame(), backend.snapshot(now)] as const)
+  const [frame, snapshot] = await host.run((backend) => [backend.frame(), backend.snapshot(now)] as const)
   if (snapshot !== undefined) post({ type: 'snapshot', snapshot })
   if (frame !== undefined) post({ type: 'frame', frame })
   lastFrameAt = performance.now()
@@ -104,14 +100,14 @@ const startLookahead = singleFlight(async () => {
   for (let isDone = false; !isDone; ) {
     await sleep(LOOKAHEAD_SLICE_MILLIS)
     const deadline = performance.now() + LOOKAHEAD_SLICE_MILLIS
-    isDone = await host.read((backend) => backend.simulateAhead(() => performance.now() > deadline))
+    isDone = await host.run((backend) => backend.simulateAhead(() => performance.now() > deadline))
   }
 })
 
 async function tick(now: number, millis: number): Promise<void> {
-  if (await host.change((backend) => backend.tick(millis))) isStale = true
+  if (await host.run((backend) => backend.tick(millis))) isStale = true
   const isBehind = performance.now() - now > TICK_MILLIS
-  const isFrameDue = await host.read(({ playing, frameMillis, pauseMillis }) => {
+  const isFrameDue = await host.run(({ playing, frameMillis, pauseMillis }) => {
     const minIntervalMillis = Math.max(frameMillis, isBehind ? pauseMillis : 0)
     return !playing || now - lastFrameAt >= minIntervalMillis
   })
@@ -120,7 +116,7 @@ async function tick(now: number, millis: number): Promise<void> {
 
 const startClock = singleFlight(async () => {
   let lastTickAt = performance.now()
-  while (await host.read(({ playing }) => playing)) {
+  while (await host.run(({ playing }) => playing)) {
     await sleep(Math.max(0, lastTickAt + TICK_MILLIS - performance.now()))
     const now = performance.now()
     await tick(now, Math.min(now - lastTickAt, MAX_TICK_MILLIS))
@@ -129,8 +125,18 @@ const startClock = singleFlight(async () => {
   startLookahead()
 })
 
-async function handleCall({ id, name, arguments: args }: CallMessage): Promise<void> {
-  const response = await host.call(name, args).then(
+async function handleCall(
+  { id, name, arguments: args }: CallMessage,
+  releaseQueue: () => void,
+): Promise<void> {
+  const onWait = (): void => {
+    // The calls after `open` are meant for the new session.
+    if (name.startsWith('open')) return
+    releaseQueue()
+    // The views index the rebuilt branch now, while the download is in progress.
+    if (!isReadOnlyCall(name)) postFrame().catch((error: unknown) => reportError(error))
+  }
+  const response = await host.call(name, args, onWait).then(
     (result) => ({ type: 'answer', id, result }) as const,
     (error: unknown) => ({ type: 'error', id, error: toCallError(error) }) as const,
   )
@@ -142,8 +148,8 @@ async function handleCall({ id, name, arguments: args }: CallMessage): Promise<v
   startClock()
 }
 
-// Calls are handled in order. The initial timeout defers the first call until this module has been evaluated,
-// because the browser delivers no messages before then.
+// Calls are handled in order, except that one that misses a module lets later ones pass. The initial timeout defers
+// the first call until this module has been evaluated, because the browser delivers no messages before then.
 let callQueue = sleep(0)
 
 /**
@@ -167,11 +173,17 @@ const isForRunner = (value: unknown): value is RunnerRequest =>
 
 function receive(message: unknown): void {
   if (isForRunner(message)) return serveRun(message)
-  if (Object(message).type === 'retry-download') for (const retry of pendingRetries.splice(0)) retry()
+  if (Object(message).type === 'retry-download') downloader.retry()
   // Ignore malformed messages, because there is no caller to respond to.
   if (!isCall(message)) return
-  const handled = callQueue.then(() => handleCall(message)).catch((error: unknown) => reportError(error))
-  if (!BACKGROUND_CALLS.includes(message.name)) callQueue = handled
+  const previous = callQueue
+  const released = new Promise<void>((release) => {
+    previous
+      .then(() => handleCall(message, release))
+      .catch((error: unknown) => reportError(error))
+      .finally(release)
+  })
+  if (!BACKGROUND_CALLS.includes(message.name)) callQueue = released
 }
 
 // The page may have sent its first call as this worker's name: see `page/start-worker.ts`.

@@ -69,6 +69,14 @@ export interface BranchWorld {
   replaySegment(branch: Branch, segment: Segment): Segment
 }
 
+/** The end of the history that a fork inherits. */
+interface ForkPoint {
+  readonly at: number
+  /** The maximum number of deliveries, which selects a position within the microsecond `at`. */
+  readonly delivered: number
+  readonly commands: readonly StampedCommand[]
+}
+
 type Timelines = { readonly [Name in keyof Projections]: Timeline<Projections[Name]['initial']> }
 
 /**
@@ -198,11 +206,39 @@ export class Branch {
 
   /** Creates a branch with the same history up to and including `at`. */
   fork(id: string, at: number, label: string): Branch {
+    const commands = this.commands.filter((command) => command.at <= at)
+    return this.forkAt({ at, delivered: Number.POSITIVE_INFINITY, commands }, id, label)
+  }
+
+  /**
+   * Returns a function that yields this branch as it is now, even after a delivery has thrown. If the simulator
+   * has advanced by then, the result is a new branch with the same ID.
+   */
+  savepoint(): () => Branch {
+    const { simulator, viewedUntil } = this
+    const { now: at, delivered, seq } = simulator
+    const commandCount = this.commands.length
+    const skipCount = this.skipTargets.length
+    return () => {
+      const isUnchanged =
+        simulator.now === at &&
+        simulator.delivered === delivered &&
+        simulator.seq === seq &&
+        this.commands.length === commandCount
+      const commands = this.commands.slice(0, commandCount)
+      const branch = isUnchanged ? this : this.forkAt({ at, delivered, commands }, this.id, this.label)
+      branch.viewedUntil = viewedUntil
+      branch.skipTargets.splice(skipCount)
+      return branch
+    }
+  }
+
+  private forkAt(point: ForkPoint, id: string, label: string): Branch {
+    const { at, delivered, commands: inheritedCommands } = point
     const segment = this.recording.segments.findLast(
-      ({ checkpoint, before }) => checkpoint !== null && before.now <= at,
+      ({ checkpoint, before }) => checkpoint !== null && before.now <= at && before.delivered <= delivered,
     )
     assert(segment !== undefined, 'the first checkpoint must be retained')
-    const inheritedCommands = this.commands.filter((command) => command.at <= at)
     const checkpointedCommands = inheritedCommands.filter(
       (command) => command.delivered < segment.before.delivered,
     )
@@ -219,7 +255,7 @@ export class Branch {
     child.leftScriptAt = this.leftScriptAt === null ? null : Math.min(this.leftScriptAt, at)
     child.skipTargets.push(...this.skipTargets.filter((skip) => skip <= at))
     if (id === this.id) child.omittedCommand = this.omittedCommand
-    child.replay(inheritedCommands.slice(checkpointedCommands.length), at)
+    child.replay(inheritedCommands.slice(checkpointedCommands.length), point)
     child.viewedUntil = at
     return child
   }
@@ -342,14 +378,18 @@ export class Branch {
     return false
   }
 
-  private replay(commands: readonly StampedCommand[], until: number): void {
-    for (const { at, delivered, command, scripted } of commands) {
-      while (this.simulator.delivered < delivered) this.step()
-      this.advanceClockTo(at)
-      this.perform(command, scripted)
+  private replay(commands: readonly StampedCommand[], { at, delivered }: ForkPoint): void {
+    const { simulator } = this
+    for (const stamped of commands) {
+      while (simulator.delivered < stamped.delivered) this.step()
+      if (this.head < stamped.at) this.advanceClockTo(stamped.at)
+      performCommand(simulator, stamped.command)
+      // The session recognizes its preparation commands by identity.
+      this.commands.push(stamped)
     }
-    while ((this.simulator.nextAt() ?? Number.POSITIVE_INFINITY) <= until) this.step()
-    this.advanceClockTo(until)
+    while (simulator.delivered < delivered && (simulator.nextAt() ?? Number.POSITIVE_INFINITY) <= at)
+      this.step()
+    if (this.head < at) this.advanceClockTo(at)
   }
 
   private updateProjections(): void {

@@ -16,7 +16,7 @@ export class CommandOutput {
    */
   finalEvent: OutputEvent | null = null
   private readonly recording: Recording
-  private readonly command: number
+  readonly command: number
   private nextIndex: number
 
   /** @param command The `seq` of the command. */

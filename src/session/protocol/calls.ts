@@ -336,7 +336,11 @@ export type BackendMessage =
   /** Progress towards the first frame, from 0 to 1. A large cluster takes a while. */
   | { readonly type: 'opening'; readonly progress: number }
 
-/** The worker's calls and runs wait until the page responds with the message `retry-download`. */
-export interface DownloadFailure {
-  readonly type: 'download-failed'
+/** The error code of a call that was canceled while it waited for a download. The call has had no effect. */
+export const WITHDRAWN = 'Withdrawn'
+
+export interface DownloadStatus {
+  readonly type: 'download-status'
+  /** True while a call or a run waits for the page to send the message `retry-download`. */
+  readonly hasFailed: boolean
 }

@@ -4,6 +4,7 @@
 
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { CommandOutput } from '../../../session/history/command-output.ts'
+import type { Recording } from '../../../session/history/recording.ts'
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
 import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
@@ -46,7 +47,7 @@ export class Practice {
   /** The open page: 0 is the introduction, and the steps count from 1. */
   page = 0
   private readonly session: Session
-  private readonly incident: RunningIncident | null
+  readonly incident: RunningIncident | null
   private setupOutputs: readonly CommandOutput[] = []
   private setupStartedAt = 0
   private setupDeadline = 0
@@ -165,6 +166,14 @@ export class Practice {
     this.setupOutputs = commandIds.map((commandId) => new CommandOutput(session.branch.recording, commandId))
     this.setupStartedAt = session.cursor
     this.setupDeadline = session.cursor + COMMAND_TIMEOUT
+  }
+
+  /** Continues a running setup on a branch that was rebuilt with the same history. */
+  replaceRecording(previous: Recording, recording: Recording): void {
+    if (this.session.cursor >= this.setupDeadline) return
+    this.setupOutputs = this.setupOutputs.map((output) =>
+      output.belongsTo(previous) ? new CommandOutput(recording, output.command) : output,
+    )
   }
 
   private finishSetup(): void {

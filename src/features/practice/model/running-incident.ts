@@ -3,7 +3,6 @@
 // minute, regardless of how the learner achieved that. Losses are counted from the simulated requests.
 
 import { findStreamUrl } from '../../../session/commands/request-streams.ts'
-import type { Branch } from '../../../session/history/branch.ts'
 import type { ServiceTraffic } from '../../../session/projections/service-requests.ts'
 import type { Incident, IncidentView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'
@@ -43,7 +42,7 @@ export class RunningIncident {
   private lostBeforeFault = 0
   private objectsAtAlarm: UserObjects = new Map()
   private resolution: IncidentView['resolution'] = null
-  private resolvedOnBranch: Branch | null = null
+  private resolvedOnBranch: string | null = null
 
   /** @param injectFaults starts the scripts that cause the faults */
   constructor(session: Session, incident: Incident, injectFaults: () => void) {
@@ -126,7 +125,7 @@ export class RunningIncident {
     const healthySeconds = this.countHealthySeconds()
     const { branch, cursor } = this.session
     // Reopen the incident if the learner has rewound to before its resolution, or branched from there.
-    if (this.resolution !== null && (cursor < this.resolution.at || branch !== this.resolvedOnBranch))
+    if (this.resolution !== null && (cursor < this.resolution.at || branch.id !== this.resolvedOnBranch))
       this.resolution = null
     if (healthySeconds === RECOVERY_SECONDS && this.resolution === null) {
       this.resolution = gradeIncident(this.session, {
@@ -135,7 +134,7 @@ export class RunningIncident {
         objectsAtAlarm: this.objectsAtAlarm,
         ignoredNamespace: this.incident.litter,
       })
-      this.resolvedOnBranch = branch
+      this.resolvedOnBranch = branch.id
     }
     return { brokenAt, alarmAt, url, lost, healthySeconds, resolution: this.resolution }
   }

@@ -38,6 +38,8 @@ export class Forecast {
   private readonly commandCount: number
   private readonly writer: LogWriter
   private readonly simulator: Simulator
+  /** Stays true if a delivery has thrown, for example for a missing module. The simulator can't continue then. */
+  private isAdvancing = false
 
   constructor(session: Session) {
     const { branch } = session
@@ -57,6 +59,7 @@ export class Forecast {
 
   /** Returns true if this forecast still applies to the session's cursor. */
   isValidFor(session: Session): boolean {
+    if (this.isAdvancing) return false
     const isBehind = session.cursor - this.simulator.now > CATCH_UP_MICROS
     return session.branch === this.branch && countExecutedCommands(session) === this.commandCount && !isBehind
   }
@@ -75,8 +78,10 @@ export class Forecast {
     const { simulator } = this
     const until = cursor + HORIZON_MICROS
     const deliveryLimit = simulator.delivered + DELIVERIES_PER_CHUNK
+    this.isAdvancing = true
     while (simulator.now < until && simulator.delivered < deliveryLimit)
       simulator.runUntil(Math.min(until, simulator.now + STEP_MICROS) as Micros)
+    this.isAdvancing = false
   }
 
   /** Returns the entries for the next ten minutes that have been simulated so far. */

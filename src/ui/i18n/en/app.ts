@@ -62,7 +62,7 @@ export const app = {
   copied: 'Copied',
   copyFailed: 'The browser blocked clipboard access. Copy the text manually.',
   downloadFailed:
-    'Part of Vitrine couldn’t be downloaded. Check your connection, then try again to continue where you left off.',
+    'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If a command is waiting, Ctrl+C cancels it.',
   pageFailedTitle: 'Part of this page couldn’t be displayed',
   pageFailedDescription: 'The connection may be down, or the page may have been updated since you opened it.',
   startOver: 'Start over',

@@ -62,7 +62,7 @@ export const app: Texts<typeof english> = {
   copy: '复制',
   copied: '已复制',
   copyFailed: '浏览器已禁止访问剪贴板，请手动复制。',
-  downloadFailed: '部分组件下载失败。请检查网络后重试，当前操作会继续执行。',
+  downloadFailed: '部分组件下载失败。请检查网络后重试。如果有命令正在等待，可按 Ctrl+C 取消。',
   pageFailedTitle: '部分页面内容无法显示',
   pageFailedDescription: '可能是网络连接已断开，或网站刚刚更新。',
   startOver: '重新开始',

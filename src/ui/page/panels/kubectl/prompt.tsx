@@ -236,10 +236,12 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
   const handleCtrlC = ({ selectionStart, selectionEnd }: HTMLInputElement): void => {
     // If any text is selected, the browser copies it instead.
     if (selectionStart !== selectionEnd || document.getSelection()?.isCollapsed === false) return
+    // A pending line may be waiting for a download.
+    const hasPendingLine = useTerminalInput.getState().pendingLines.length > 0
     if (promptText === CONTINUATION_PROMPT) {
       setDraft('')
       interrupt()
-    } else if (draft === '' && isRunning) interrupt()
+    } else if (draft === '' && (isRunning || hasPendingLine)) interrupt()
     else cancelDraft()
   }
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {

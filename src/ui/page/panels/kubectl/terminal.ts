@@ -2,9 +2,11 @@
 // Command output depends on the playback cursor; see `store/terminal.ts`.
 
 import { create } from 'zustand'
+import { WITHDRAWN } from '../../../../session/protocol/calls.ts'
 import type { OutputView } from '../../../../session/protocol/page-api.ts'
 import type { Subject } from '../../../../session/protocol/views.ts'
 import { call } from '../../../store/backend.ts'
+import { CallRefused } from '../../../store/backend-connection.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
 import { getCommandFiles, putFile, useFiles } from '../../../store/files.ts'
 import { getCurrentHandsOnStep, isHandsOnEnabled } from '../../../store/hands-on-step.ts'
@@ -12,7 +14,7 @@ import { advanceLesson } from '../../../store/lesson.ts'
 import { BACKSPACE, ENTER, INTERRUPT } from '../../../store/mode.ts'
 import { runCommand } from '../../../store/run-command.ts'
 import { select, useSelection } from '../../../store/selection.ts'
-import { canAcceptLine, getPromptText, isBusy } from '../../../store/terminal.ts'
+import { canAcceptLine, getPromptText, isBusy, SIGINT_EXIT_CODE } from '../../../store/terminal.ts'
 import type { View } from '../../../store/view.ts'
 import { useView, waitForView } from '../../../store/view.ts'
 
@@ -23,6 +25,8 @@ export const SHELL_PROMPT_PATTERN = /[$#]$/
 export const TERMINAL_INPUT_ID = 'terminal-line'
 
 const EMPTY_OUTPUT: OutputView = { stdout: '', stderr: '', exitCode: 0 }
+/** The result of a line that was canceled while it waited for a download. */
+export const WITHDRAWN_OUTPUT: OutputView = { ...EMPTY_OUTPUT, exitCode: SIGINT_EXIT_CODE }
 /** The vi commands for "save and quit" and "quit without saving". */
 const [SAVE, QUIT] = ['wq', 'q!']
 
@@ -160,6 +164,10 @@ async function executeLine(
     await advanceLesson()
     return null
   } catch (error) {
+    if (error instanceof CallRefused && error.code === WITHDRAWN) {
+      addAbortedLine(line, null)
+      return WITHDRAWN_OUTPUT
+    }
     addAbortedLine(line, getErrorMessage(error))
     throw error
   } finally {
