@@ -3,13 +3,15 @@
 // independent of the wall clock and the UI: `playback/` implements stepping, seeking and playing, and
 // backends get the content to display from `Screen`.
 
+import { assert } from '../simulator/assert.ts'
+import type { LocalizedText } from '../simulator/localized-text.ts'
 import type { Micros } from '../simulator/micros.ts'
 import { micros } from '../simulator/micros.ts'
 import type { AttachedHistory } from './attached/attached-history.ts'
 import { RemoteActionError } from './attached/remote-cluster.ts'
 import type { SessionCommand, StampedCommand } from './commands/commands.ts'
-import type { BranchWorld } from './history/branch.ts'
-import { Branch } from './history/branch.ts'
+import type { BranchIdentity, BranchWorld } from './history/branch.ts'
+import { Branch, branchNumberOf } from './history/branch.ts'
 import { CommandError } from './input/command-error.ts'
 import type { MilestoneReached } from './protocol/frame.ts'
 import type { FaultSpec } from './protocol/views.ts'
@@ -84,6 +86,21 @@ export interface LessonHooks {
   timeLimitMicros: number | null
 }
 
+/** A branch of a restored session that hasn't been simulated yet. */
+export interface DormantBranch extends Pick<Branch, 'viewedUntil' | 'leftScriptAt'> {
+  readonly identity: BranchIdentity
+  readonly title: LocalizedText
+  /** The digest of the saved history before `viewedUntil`. */
+  readonly digest: string
+  /** All actions since the scenario's start, each as JSON that hasn't been validated. */
+  readonly actions: readonly string[]
+}
+
+export interface SavedBranches {
+  readonly current: BranchIdentity
+  readonly others: readonly DormantBranch[]
+}
+
 export class Session {
   readonly scenario: Scenario
   readonly seed: number
@@ -98,6 +115,9 @@ export class Session {
   /** The commands that prepared the cluster. They run again whenever the scenario is opened. */
   private readonly preparation: ReadonlySet<StampedCommand>
   readonly branches = new Map<string, Branch>()
+  readonly dormantBranches = new Map<string, DormantBranch>()
+  /** The history before the first action, from which dormant branches are simulated. */
+  private dormantBase: Branch | null = null
   branch: Branch
   /** The moment that the user sees, in microseconds of virtual time. */
   cursor: number
@@ -244,7 +264,11 @@ export class Session {
 
   /** The commands on this branch, excluding the preparation commands. */
   get actions(): readonly StampedCommand[] {
-    return this.branch.commands.filter((command) => !this.preparation.has(command))
+    return this.listActions(this.branch)
+  }
+
+  listActions({ commands }: Branch): readonly StampedCommand[] {
+    return commands.filter((command) => !this.preparation.has(command))
   }
 
   /** The time at which the cluster had settled, before the first preparation command. */
@@ -426,6 +450,40 @@ export class Session {
     const { id } = this.branch
     this.switchBranch(next)
     if (id !== next) this.branches.delete(id)
+  }
+
+  // Saved branches
+
+  /** Call this before replaying the actions of `current`, and `finishRestore` afterward. */
+  beginRestore({ current }: SavedBranches): void {
+    this.dormantBase = this.forkAtHead(this.branch)
+    // A lesson forks this branch during the replay, and its challenge stores verdicts by branch ID.
+    this.nextBranch = Math.max(this.nextBranch, branchNumberOf(current.id))
+  }
+
+  finishRestore({ current, others }: SavedBranches): void {
+    if (![this.branch.id, current.id].some((id) => id === this.lesson.scriptBranch)) {
+      this.branches.delete(this.branch.id)
+      this.branches.set(current.id, Object.assign(this.branch, current))
+    }
+    for (const dormant of others) this.dormantBranches.set(dormant.identity.id, dormant)
+    this.nextBranch =
+      1 + Math.max(...[...this.branches.keys(), ...this.dormantBranches.keys()].map(branchNumberOf))
+  }
+
+  /** Switches to a dormant branch, at a moment before its first action. The caller must replay its actions. */
+  beginDormantBranch({ identity, leftScriptAt }: DormantBranch): void {
+    assert(this.dormantBase !== null, 'only a restored session has dormant branches')
+    this.branch = Object.assign(this.forkAtHead(this.dormantBase), identity, { leftScriptAt })
+    this.branches.set(identity.id, this.branch)
+    this.dormantBranches.delete(identity.id)
+    this.cursor = this.branch.head
+  }
+
+  private forkAtHead(branch: Branch): Branch {
+    const fork = branch.fork(branch.id, branch.head, branch.label)
+    this.script.inheritResults(branch, fork, branch.head)
+    return fork
   }
 
   clearStepHistory(): void {

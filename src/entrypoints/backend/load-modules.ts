@@ -22,6 +22,7 @@ const BACKEND_MODULES = {
   links: () => import('../../session/share-links/read-link.ts'),
   compression: () => import('../../session/share-links/compressed-link.ts'),
   replay: () => import('../../features/lessons/model/replay-lesson.ts'),
+  timelines: () => import('./restore-timelines.ts'),
   exercises: () => import('../../features/practice/model/open-exercise.ts'),
   authoring: () => import('../../features/authoring/model/authoring-calls.ts'),
   applications: () => import('./application-calls.ts'),

@@ -50,6 +50,9 @@ const readLink = (link: string): SharedSession =>
     ? getModule('compression').readCompressedLink(link)
     : getModule('links').readSharedSession(link)
 
+const readTimelines = (text: string | undefined) =>
+  text === undefined ? null : getModule('timelines').readTimelines(text)
+
 /** Loads the built-in scenarios that `openScenario` looks up for these options, which may be invalid. */
 export function loadScenariosToOpen({ scenario, shared, history }: Partial<OpenOptions>): Promise<void> {
   const names = typeof scenario === 'string' ? [scenario] : []
@@ -91,6 +94,7 @@ export function openScenario(
   const seed = shared?.seed ?? options.seed ?? scenario.seed
   const startsAt = startTime === undefined ? undefined : parseStartTime(startTime)
   const bootTime = startsAt === undefined ? undefined : computeBootTime(scenario, topology.nodes, startsAt)
+  const savedBranches = readTimelines(options.timelines)
   const startSession = (): LessonSession => {
     clearSharedStoreCaches()
     const session = new Session({
@@ -101,10 +105,12 @@ export function openScenario(
       ...(startsAt === undefined ? {} : { startsAt }),
       onOpenProgress: onOpening,
     })
+    if (savedBranches !== null) session.beginRestore(savedBranches)
     return { session, lesson: new Lesson(session) }
   }
   const { session, lesson, ...replayResult } =
     shared === null ? startSession() : getModule('replay').restoreSharedSession(startSession, shared)
+  if (savedBranches !== null) session.finishRestore(savedBranches)
   if (options.position !== undefined) seekToInitialPosition(options.position, session, lesson)
   if (attached !== null) catchUp(session, attached, onOpening)
   const rawOptions = { file, startTime, images: imageOverrides, machines }
@@ -118,12 +124,13 @@ export function openScenario(
  */
 export function openExercise(
   { world, onOpening }: OpenContext,
-  { shared, seed, position }: OpenOptions,
+  { shared, seed, position, timelines }: OpenOptions,
   files: FolderFiles,
 ): OpenResult {
   const exercises = getModule('exercises')
   const exercise = exercises.readExercise(new Map(Object.entries(files)))
   const exerciseRecord = shared === undefined ? null : exercises.decodeRecord(shared)
+  const savedBranches = readTimelines(timelines)
   const scenario = exercises.buildExerciseScenario(exercise)
   const sessionSeed = exerciseRecord?.seed ?? seed ?? scenario.seed
   clearSharedStoreCaches()
@@ -134,8 +141,13 @@ export function openExercise(
     onOpenProgress: onOpening,
   })
   const practice = new exercises.Practice(session, exercise)
+  if (savedBranches !== null) {
+    practice.finishSetup()
+    session.beginRestore(savedBranches)
+  }
   const until = position !== undefined && 'at' in position ? position.at : undefined
   const replayResult = exerciseRecord === null ? {} : { replay: practice.replay(exerciseRecord, until) }
+  if (savedBranches !== null) session.finishRestore(savedBranches)
   const lesson = new Lesson(session)
   return {
     session,

@@ -173,7 +173,7 @@ export class SessionBackend {
     packetPath: (query) => getModule('packets').buildPacketPath(this.active.session, query),
     etcdLog: () => getModule('etcdLog').readEtcdLog(this.active.session),
     digest: () => this.active.session.branch.recording.digestAt(this.active.session.length),
-    switchBranch: (id) => this.moveCursor(() => this.actionTarget.session.switchBranch(id)),
+    switchBranch: (id) => this.switchBranch(id),
     share: () => {
       const { link, session } = this
       return isWithinLinkLimits(session, link) ? link : getModule('compression').compressLink(session, link)
@@ -411,6 +411,17 @@ export class SessionBackend {
     if (!hasSelectedStep) lesson.leaveScript()
     player.onSeek(position)
     return null
+  }
+
+  private switchBranch(id: string): CallResult<'switchBranch'> {
+    const { session, practice } = this.actionTarget
+    const { cursor } = session
+    const dormant = session.dormantBranches.get(id)
+    const report =
+      dormant === undefined ? null : getModule('timelines').openTimeline(session, practice, dormant)
+    session.cursor = cursor
+    this.moveCursor(() => session.switchBranch(id))
+    return report
   }
 
   private runAndReturnNull(action: () => unknown): null {

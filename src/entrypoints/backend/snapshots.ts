@@ -7,6 +7,7 @@ import type { Snapshot } from '../../session/protocol/snapshot.ts'
 import { isWithinLinkLimits, serializeSession } from '../../session/share-links/write-link.ts'
 import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
+import { listOtherBranches, serializeTimelines } from './save-timelines.ts'
 
 const MIN_INTERVAL_MILLIS = 1_000
 /** Limits periodic snapshots to 50 KB a second, because the page writes them to storage synchronously. */
@@ -15,6 +16,7 @@ const CHARACTERS_PER_MILLISECOND = 50
 export class Snapshotter {
   private sessionCount = 0
   private last = { key: '', end: 0, nextDueMillis: 0 }
+  private timelines: { readonly key: string; readonly text?: string | undefined } = { key: '' }
 
   beginSession(): void {
     this.sessionCount++
@@ -32,7 +34,7 @@ export class Snapshotter {
     const scenarioKind = lessonPosition === null ? 'lab' : lessonKind
     const kind = practice === null ? scenarioKind : 'exercise'
     // If the user is viewing the past, the snapshot must still include the commands after the cursor.
-    const isUnscripted = kind === 'lab' || (kind === 'detour' && branch.hasLeftScript)
+    const isUnscripted = kind === 'lab' || kind === 'exercise' || (kind === 'detour' && branch.hasLeftScript)
     const end = isUnscripted ? Math.max(cursor, branch.viewedUntil) : cursor
     const commandCount = branch.commands.findLastIndex(({ at }) => at <= end) + 1
     const revision = `${this.sessionCount} ${branch.id} ${commandCount}`
@@ -42,12 +44,22 @@ export class Snapshotter {
     const text = this.serialize(openedSession, end)
     const interval = Math.max(MIN_INTERVAL_MILLIS, (text?.length ?? 0) / CHARACTERS_PER_MILLISECOND)
     this.last = { key, end, nextDueMillis: nowMillis + interval }
-    return { kind, text, sessionNumber: this.sessionCount, revision, isPlaying }
+    const timelines = this.getTimelines(openedSession)
+    return { kind, text, timelines, sessionNumber: this.sessionCount, revision, isPlaying }
+  }
+
+  /** The other timelines change far less often than the open one, so their text is reused. */
+  private getTimelines(openedSession: OpenedSession): string | undefined {
+    const { session } = openedSession
+    const ends = listOtherBranches(session).map(({ id, viewedUntil }) => [id, viewedUntil])
+    const key = JSON.stringify([this.sessionCount, session.branch.id, ends])
+    if (key !== this.timelines.key) this.timelines = { key, text: serializeTimelines(openedSession) }
+    return this.timelines.text
   }
 
   private serialize({ session, lesson, practice, rawOptions }: OpenedSession, end: number): string | null {
     if (practice !== null) {
-      const recording = getModule('exercises').encodeRecord(practice.record)
+      const recording = getModule('exercises').encodeRecord(practice.recordUntil(end))
       return isWithinLinkLimits(session, recording) ? recording : null
     }
     if (end - session.bootedAt > LIMITS.historyMicros) return null

@@ -1,9 +1,9 @@
 // Builds the timeline of a frame: its axis, markers and branches.
 
-import type { Branch } from '../../session/history/branch.ts'
+import { branchNumberOf } from '../../session/history/branch.ts'
 import { sharedUntil } from '../../session/history/shared-until.ts'
 import type { Player } from '../../session/playback/player.ts'
-import type { TimelineMarker, TimelineView } from '../../session/protocol/frame.ts'
+import type { BranchView, TimelineMarker, TimelineView } from '../../session/protocol/frame.ts'
 import {
   actionLabel,
   branchLabel,
@@ -21,28 +21,11 @@ export function buildTimelineView(session: Session, player: Player): TimelineVie
   const head = Math.max(branch.viewedUntil, session.cursor)
   // Distances on the axis are proportional to playback time.
   const isLinear = player.chosenMode === 'real'
-  const millisAt = ({ teachingTime }: Branch, at: number): number =>
-    isLinear ? at / 1_000 : teachingTime.screenAt(at)
   return {
     start,
     head,
     markers: buildMarkers(session, head),
-    branches: [...session.branches.values()].map((listedBranch) => {
-      const divergedAt = Math.min(
-        sharedUntil(listedBranch, branch, session.branches),
-        listedBranch.viewedUntil,
-      )
-      return {
-        id: listedBranch.id,
-        parent: listedBranch.parent,
-        forkedAt: listedBranch.forkedAt,
-        label: listedBranch.parent === null ? untranslated('') : branchLabel(listedBranch, session.scenario),
-        head: listedBranch.viewedUntil,
-        current: listedBranch === branch,
-        sharedUntil: divergedAt,
-        divergedMillis: millisAt(listedBranch, listedBranch.viewedUntil) - millisAt(listedBranch, divergedAt),
-      }
-    }),
+    branches: buildBranchViews(session, isLinear),
     axis: isLinear
       ? [
           [start, 0],
@@ -50,6 +33,34 @@ export function buildTimelineView(session: Session, player: Player): TimelineVie
         ]
       : branch.teachingTime.axis(start, head),
   }
+}
+
+function buildBranchViews(session: Session, isLinear: boolean): readonly BranchView[] {
+  const simulated = [...session.branches.values()].map((branch) => ({
+    identity: branch,
+    title: branchLabel(branch, session.scenario),
+    viewedUntil: branch.viewedUntil,
+  }))
+  const branches = [...simulated, ...session.dormantBranches.values()]
+  const identities = new Map(branches.map(({ identity }) => [identity.id, identity]))
+  const views = branches.map(({ identity, title, viewedUntil }) => {
+    const { id, parent, forkedAt } = identity
+    const divergedAt = Math.min(sharedUntil(identity, session.branch, identities), viewedUntil)
+    // A dormant branch has no teaching time yet.
+    const teachingTime = isLinear ? undefined : session.branches.get(id)?.teachingTime
+    const millisAt = (at: number): number => teachingTime?.screenAt(at) ?? at / 1_000
+    return {
+      id,
+      parent,
+      forkedAt,
+      label: parent === null ? untranslated('') : title,
+      head: viewedUntil,
+      current: id === session.branch.id,
+      sharedUntil: divergedAt,
+      divergedMillis: millisAt(viewedUntil) - millisAt(divergedAt),
+    }
+  })
+  return views.sort((a, b) => branchNumberOf(a.id) - branchNumberOf(b.id))
 }
 
 function buildMarkers({ actions, branch, scenario }: Session, head: number): TimelineMarker[] {

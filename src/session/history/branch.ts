@@ -110,10 +110,16 @@ function messageKindKey(event: Delivery): string {
   return `${event.type} ${innerType} ${processKind(event.from)} ${processKind(event.to)}`
 }
 
+/** The name of a branch and its position among the others. */
+export type BranchIdentity = Pick<Branch, 'id' | 'parent' | 'forkedAt' | 'label' | 'omittedCommand'>
+
+/** Branches are numbered in the order of their creation: `main`, `branch-2`, `branch-3` and so on. */
+export const branchNumberOf = (id: string): number => Number(id.split('-')[1] ?? 1)
+
 export class Branch {
-  readonly id: string
-  readonly parent: string | null
-  readonly forkedAt: number
+  id: string
+  parent: string | null
+  forkedAt: number
   label: string
   readonly recording: Recording
   readonly commands: StampedCommand[]

@@ -62,6 +62,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       position: z.optional(position),
       shared: z.optional(boundedString(LIMITS.link)),
       history: z.optional(boundedString(LIMITS.history)),
+      timelines: z.optional(boundedString(LIMITS.history)),
       file: z.optional(boundedString(LIMITS.file)),
       exercise: z.optional(folder),
       attached: z.optional(boundedString(LIMITS.path)),

@@ -118,6 +118,8 @@ export interface OpenOptions {
   readonly shared?: string
   /** A session from a file, as `export('history')` writes it. */
   readonly history?: string
+  /** The other timelines of the session in `history` or `shared`. See `Snapshot`. */
+  readonly timelines?: string | undefined
   /** A custom scenario file, in YAML. */
   readonly file?: string
   /** The files of an exercise, by relative path. Requires `scenario` to be `exercise`. */
@@ -281,7 +283,8 @@ export interface Calls {
    */
   etcdLog(): EtcdLogView | null
   digest(): string
-  switchBranch(id: string): null
+  /** Returns a report if the branch belongs to a restored session, and had to be replayed first. */
+  switchBranch(id: string): ReplayReport | null
   /** Encodes the session as a URL fragment. For an exercise, only the user's actions are included. */
   share(): string
   /** Returns the contents of the custom scenario file, or null for a built-in scenario. */

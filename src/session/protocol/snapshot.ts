@@ -12,6 +12,8 @@ export interface Snapshot {
    * `open` would reject it as too large.
    */
   readonly text: string | null
+  /** The timelines that `text` omits, to pass to `open`. Undefined if there are none. */
+  readonly timelines: string | undefined
   /** Increases whenever the backend opens a session. */
   readonly sessionNumber: number
   /** Changes with the session, its branch and its commands, but not with time. */

@@ -33,7 +33,7 @@ export const userCommand = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('stop-requests'), service: requestStreamSpec.shape.service }),
 ])
 
-const stampedCommand = z.strictObject({
+export const stampedCommand = z.strictObject({
   at: intInRange(0, LIMITS.historyMicros),
   // The number of simulator deliveries before the command, which orders it among events with the same
   // timestamp.

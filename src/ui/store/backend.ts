@@ -2,7 +2,7 @@
 // provides the connection.
 
 import { create } from 'zustand'
-import type { CallArguments, CallName, CallResult } from '../../session/protocol/calls.ts'
+import type { CallArguments, CallName, CallResult, OpenOptions } from '../../session/protocol/calls.ts'
 import type { Snapshot } from '../../session/protocol/snapshot.ts'
 import type { BackendConnection } from './backend-connection.ts'
 import { CallRefused } from './backend-connection.ts'
@@ -82,6 +82,13 @@ export function call<Name extends CallName>(
     send()
   })
   return name === 'seek' ? trackSeek(response) : response
+}
+
+/** Returns the options that reopen the current scenario with all of its timelines. It must be paused. */
+export async function exportSession(): Promise<OpenOptions> {
+  const { snapshot } = useSnapshot.getState()
+  const history = snapshot?.text ?? (await call('export', 'history'))
+  return { scenario: 'file', history, timelines: snapshot?.timelines }
 }
 
 function flushDeferredCalls(): void {

@@ -85,8 +85,8 @@ export async function restoreSession(exercise?: OpenOptions['exercise']): Promis
     const { replay } = await call(
       'open',
       exercise === undefined
-        ? { scenario: 'file', history: saved.text }
-        : { scenario: 'exercise', exercise, shared: saved.text },
+        ? { scenario: 'file', history: saved.text, timelines: saved.timelines }
+        : { scenario: 'exercise', exercise, shared: saved.text, timelines: saved.timelines },
     )
     if (replay !== undefined) await notifyReplayMismatch(replay)
   } catch (error) {
@@ -123,10 +123,10 @@ function isSuspended(): boolean {
 /**
  * True if the session is worth saving, because the URL and the course progress alone would not restore it.
  */
-function hasWork({ kind, revision }: Snapshot, initialRevision: string | undefined): boolean {
+function hasWork({ kind, revision, timelines }: Snapshot, initialRevision: string | undefined): boolean {
   if (kind === 'exercise' || Object.keys(useFiles.getState().userFiles).length > 0) return true
   if (kind === 'lesson') return useHasRunCommand.getState()
-  return wasRestored || revision !== initialRevision
+  return timelines !== undefined || wasRestored || revision !== initialRevision
 }
 
 function save(initialRevision: string | undefined): void {
@@ -145,6 +145,7 @@ function save(initialRevision: string | undefined): void {
   const wasUnchanged = latestSession?.isUnchanged ?? true
   latestSession = {
     text: snapshot.text,
+    timelines: snapshot.timelines,
     isPlaying: snapshot.isPlaying && snapshot.kind !== 'lesson',
     initialFragment,
     query: window.location.search,

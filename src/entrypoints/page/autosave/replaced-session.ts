@@ -31,7 +31,10 @@ function toSortedEntries(_key: string, value: unknown): unknown {
 const serializeCommands = (text: string): string => JSON.stringify(listCommands(text), toSortedEntries)
 
 const hasActions = (session: SavedSession): boolean =>
-  session.hasRunCommand || Object.keys(session.files).length > 0 || listCommands(session.text).length > 0
+  session.hasRunCommand ||
+  session.timelines !== undefined ||
+  Object.keys(session.files).length > 0 ||
+  listCommands(session.text).length > 0
 
 /**
  * Compares the texts of two snapshots. Leaving a rehearsal or an experiment reopens the learner's session with

@@ -14,6 +14,7 @@ import {
 export interface SavedSession {
   /** The serialized session (see `Snapshot`), which the worker validates. */
   readonly text: string
+  readonly timelines: string | undefined
   readonly isPlaying: boolean
   /**
    * The URL fragment that the session started from. It is saved because sharing overwrites the fragment in
@@ -59,6 +60,7 @@ function readJson(key: unknown): unknown {
 export function parseSession(value: unknown): SavedSession | null {
   const {
     text,
+    timelines,
     isPlaying,
     initialFragment,
     query,
@@ -73,6 +75,7 @@ export function parseSession(value: unknown): SavedSession | null {
   if (![text, initialFragment, ...hints, ...Object.values({ ...files })].every(isString)) return null
   return {
     text,
+    timelines: isString(timelines) ? timelines : undefined,
     isPlaying: isPlaying === true,
     initialFragment,
     query: isString(query) ? query : window.location.search,

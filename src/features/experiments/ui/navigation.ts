@@ -3,10 +3,11 @@
 // moment replaces the lesson, which is replayed when the user returns to it.
 
 import { create } from 'zustand'
+import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import type { ExperimentRunView } from '../../../session/protocol/experiment-view.ts'
 import { readUrlFile } from '../../../ui/page/frame/url-file.ts'
 import { chooseView } from '../../../ui/store/active-view.ts'
-import { call, request } from '../../../ui/store/backend.ts'
+import { call, exportSession, request } from '../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import { openEtcdLog } from '../../../ui/store/etcd-log.ts'
 import { closeTerminal, useMode } from '../../../ui/store/mode.ts'
@@ -55,7 +56,7 @@ window.addEventListener('popstate', ({ state }) => {
 /** Starts the simulator's worker, if the page has none yet. */
 let startSimulator: (() => void) | null = null
 /** The lesson's exported history, saved while a moment occupies the session. */
-let lessonHistory: string | null = null
+let lessonHistory: OpenOptions | null = null
 /** Incremented on each navigation, so that stale responses to earlier ones are discarded. */
 let latestNavigationId = 0
 
@@ -118,9 +119,7 @@ export async function returnToLesson(): Promise<void> {
   lessonHistory = null
   if (history !== null) {
     resetPanels()
-    await call('open', { scenario: 'file', history }).catch((error: unknown) =>
-      notify(getErrorMessage(error)),
-    )
+    await call('open', history).catch((error: unknown) => notify(getErrorMessage(error)))
   }
   useMode.setState({ experiment: false })
 }
@@ -141,7 +140,7 @@ export async function openMoment(
   startSimulator = null
   try {
     const file = await runs.getScenarioFile(setting)
-    if (useExperiment.getState().lessonUrl !== null) lessonHistory ??= await call('export', 'history')
+    if (useExperiment.getState().lessonUrl !== null) lessonHistory ??= await exportSession()
     if (navigationId !== latestNavigationId) return
     resetPanels()
     await call('open', { scenario: 'file', file, position: { at: startMicros + at * 1_000_000 } })

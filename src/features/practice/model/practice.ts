@@ -3,6 +3,7 @@
 // alarm reports an outage for the learner to repair.
 
 import type { SessionCommand } from '../../../session/commands/commands.ts'
+import type { Branch } from '../../../session/history/branch.ts'
 import { CommandOutput } from '../../../session/history/command-output.ts'
 import type { Recording } from '../../../session/history/recording.ts'
 import { CommandError } from '../../../session/input/command-error.ts'
@@ -176,7 +177,7 @@ export class Practice {
     )
   }
 
-  private finishSetup(): void {
+  finishSetup(): void {
     while (this.isSettingUp) this.advance()
   }
 
@@ -230,16 +231,24 @@ export class Practice {
 
   /** The learner's actions up to the cursor, or up to the end of the incident. */
   get record(): PracticeRecord {
+    return this.recordUntil(this.session.cursor)
+  }
+
+  /** Like `record`, but up to `end` instead of the cursor. */
+  recordUntil(end: number): PracticeRecord {
     const { branch, seed } = this.session
-    const incident = this.incident?.view ?? null
-    const cursor = incident?.resolution?.at ?? this.session.cursor
-    const startedAt = incident?.alarmAt ?? 0
-    const actions = branch.commands.flatMap(({ at, command }): PracticeAction[] => {
+    const cursor = this.incident?.view?.resolution?.at ?? end
+    const acts = this.listActions(branch).filter(({ at }) => at <= cursor)
+    return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts }
+  }
+
+  listActions({ commands }: Branch): readonly PracticeAction[] {
+    const startedAt = this.incident?.view?.alarmAt ?? 0
+    return commands.flatMap(({ at, command }): PracticeAction[] => {
       const action = this.actions.get(command)
-      if (at < startedAt || at > cursor || action === null) return []
+      if (at < startedAt || action === null) return []
       return [action === undefined ? { at, command } : { at, ...action }]
     })
-    return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts: actions }
   }
 
   /**

@@ -35,6 +35,12 @@ const MAX_UINT32 = 2 ** 32 - 1
 const timeSchema = intInRange(0, LIMITS.linkMicros)
 const pageSchema = intInRange(0, LIMITS.exerciseSteps + 1)
 
+export const practiceAction = z.union([
+  z.strictObject({ at: timeSchema, command: userCommand }),
+  z.strictObject({ at: timeSchema, open: pageSchema }),
+  z.strictObject({ at: timeSchema, check: pageSchema }),
+])
+
 const schema = z.strictObject({
   ...originFields,
   /**
@@ -45,15 +51,7 @@ const schema = z.strictObject({
   seed: intInRange(0, MAX_UINT32),
   cursor: timeSchema,
   page: z.optional(pageSchema),
-  acts: z
-    .array(
-      z.union([
-        z.strictObject({ at: timeSchema, command: userCommand }),
-        z.strictObject({ at: timeSchema, open: pageSchema }),
-        z.strictObject({ at: timeSchema, check: pageSchema }),
-      ]),
-    )
-    .check(z.maxLength(LIMITS.linkCommands)),
+  acts: z.array(practiceAction).check(z.maxLength(LIMITS.linkCommands)),
 })
 
 export const encodeRecord = (record: PracticeRecord): string =>

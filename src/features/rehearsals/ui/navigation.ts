@@ -3,10 +3,10 @@
 // is restored from its history when the user returns.
 
 import { create } from 'zustand'
-import type { FolderFiles } from '../../../session/protocol/calls.ts'
+import type { FolderFiles, OpenOptions } from '../../../session/protocol/calls.ts'
 import type { RunPool } from '../../../session/shared/run-pool.ts'
 import { notifyReplayMismatch } from '../../../ui/page/frame/replay-notice.ts'
-import { call, request } from '../../../ui/store/backend.ts'
+import { call, exportSession, request } from '../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import type { Mode } from '../../../ui/store/mode.ts'
 import { closeTerminal, useMode } from '../../../ui/store/mode.ts'
@@ -65,7 +65,7 @@ interface SuspendedCluster {
   readonly hasFiles: boolean
   readonly mode: Pick<Mode, 'lab' | 'view'>
   /** The exported history, or null while the cluster is still loaded in the page's simulation. */
-  history: string | null
+  history: OpenOptions | null
 }
 
 let suspendedCluster: SuspendedCluster | null = null
@@ -169,7 +169,7 @@ function resetWorkspace(mode: SuspendedCluster['mode']): void {
 async function restoreUserCluster(userCluster: SuspendedCluster): Promise<void> {
   if (userCluster.history === null) return
   resetWorkspace(userCluster.mode)
-  await call('open', { scenario: 'file', history: userCluster.history })
+  await call('open', userCluster.history)
   userCluster.history = null
   if (userCluster.hasFiles) adoptCurrentCluster()
 }
@@ -210,7 +210,7 @@ export async function openReplay(moment: ReplayPoint, label: string): Promise<vo
   const isCurrent = (): boolean => useReport.getState().activeReplay === pendingReplay
   useReport.setState({ activeReplay: pendingReplay })
   try {
-    userCluster.history ??= await call('export', 'history')
+    userCluster.history ??= await exportSession()
     if (!isCurrent()) return
     resetWorkspace({ lab: true, view: 'application' })
     const { replay } = await call('open', { scenario: 'file', history: session.run.serializeHistory(moment) })

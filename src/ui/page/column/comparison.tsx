@@ -13,6 +13,7 @@ import { getErrorMessage } from '../../store/error-message.ts'
 import { notify } from '../../store/notices.ts'
 import type { View } from '../../store/view.ts'
 import { useView, waitForView } from '../../store/view.ts'
+import { switchBranch } from '../timeline/switch-branch.ts'
 import { Icon } from './icon.tsx'
 
 /**
@@ -44,10 +45,7 @@ export function replayWithout({ seq, text }: LogLine): void {
 }
 
 function switchToBranch(branch: string): void {
-  const at = useView.getState().clock.now
-  call('switchBranch', branch)
-    .then(() => call('seek', { at }))
-    .catch(notifyError)
+  void switchBranch(branch, { at: useView.getState().clock.now })
 }
 
 export function ComparisonBar() {

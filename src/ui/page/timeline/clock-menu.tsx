@@ -1,5 +1,6 @@
 // The menu with the clock's settings, beside the time axis.
 
+import { switchBranch } from './switch-branch.ts'
 import './clock-menu.css'
 import type { StepSize } from '../../../session/protocol/page-api.ts'
 import { Button } from '../../design/controls/button.tsx'
@@ -7,7 +8,6 @@ import { Checkbox, Field, Select } from '../../design/controls/field.tsx'
 import { Popover } from '../../design/controls/popover.tsx'
 import { useClockFormatter } from '../../design/time-formatters.ts'
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
-import { request } from '../../store/backend.ts'
 import { useMode } from '../../store/mode.ts'
 import { changeSettings, useSettings } from '../../store/settings.ts'
 import { useView } from '../../store/view.ts'
@@ -150,7 +150,7 @@ function BranchSelect() {
       {texts.branches}
       <Select
         value={current?.id ?? ''}
-        onChange={({ currentTarget }) => request('switchBranch', currentTarget.value)}
+        onChange={({ currentTarget }) => void switchBranch(currentTarget.value)}
       >
         {branches.map((branch) => (
           <option key={branch.id} value={branch.id}>

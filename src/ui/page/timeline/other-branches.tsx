@@ -3,12 +3,10 @@
 
 import { Button } from '../../design/controls/button.tsx'
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
-import { call, request } from '../../store/backend.ts'
-import { getErrorMessage } from '../../store/error-message.ts'
-import { notify } from '../../store/notices.ts'
 import { useView } from '../../store/view.ts'
 import type { Rail } from './axis.ts'
 import { timeToFraction } from './axis.ts'
+import { switchBranch } from './switch-branch.ts'
 
 /** Only the newest branches are drawn. The clock menu lists all of them. */
 const MAX_VISIBLE_BRANCHES = 2
@@ -17,10 +15,7 @@ const LABEL_FLIP_FRACTION = 0.6
 
 /** Switches to a branch and seeks to its head, where the user left it. */
 export function returnToBranch(branch: string): void {
-  call('switchBranch', branch).then(
-    () => request('seek', { end: 'head' }),
-    (error: unknown) => notify(getErrorMessage(error)),
-  )
+  void switchBranch(branch, { end: 'head' })
 }
 
 export function OtherBranches({ rail }: { readonly rail: Rail }) {

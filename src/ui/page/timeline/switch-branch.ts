@@ -1,0 +1,20 @@
+// Switches to another timeline.
+
+import type { Position } from '../../../session/protocol/page-api.ts'
+import { loadLazyTexts } from '../../i18n/load-texts.ts'
+import { call } from '../../store/backend.ts'
+import { getErrorMessage } from '../../store/error-message.ts'
+import { notify } from '../../store/notices.ts'
+import { useSettings } from '../../store/settings.ts'
+
+/** Shows a notice on an error, or if the timeline was restored from a saved session and replays differently. */
+export async function switchBranch(id: string, position?: Position): Promise<void> {
+  try {
+    const replay = await call('switchBranch', id)
+    if (position !== undefined) await call('seek', position)
+    if (replay?.history === 'different')
+      notify((await loadLazyTexts(useSettings.getState().language)).replay.different)
+  } catch (error) {
+    notify(getErrorMessage(error))
+  }
+}
