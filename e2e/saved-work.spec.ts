@@ -78,6 +78,20 @@ test('each tab restores its own lab, even right after a command or while showing
   expect(await listPods(page)).toEqual([])
 })
 
+test('a reload keeps the timeline that a command in the past has left', async ({ page, open }) => {
+  await open(LAB)
+  await runKubectl(page, 'create configmap mine; echo kept > notes.txt')
+  await page.evaluate(() => window.vitrine!.seek({ end: 'start' }))
+  await runKubectl(page, 'get cm')
+  await reload(page)
+  expect((await runKubectl(page, 'get cm mine')).exitCode).toBe(1)
+  const { timeline } = catalogs.en
+  const original = button(page, timeline.switchToBranch(timeline.before))
+  await original.press('Enter')
+  await expect(page.getByRole('log').first()).toContainText('configmap/mine created')
+  expect((await runKubectl(page, 'get cm mine -o name; cat notes.txt')).stdout).toBe('configmap/mine\nkept\n')
+})
+
 test('a lab opened from a link is restored on reload, and resets to the link when restarted or reopened', async ({
   page,
   open,
@@ -115,6 +129,7 @@ test('an exercise is restored with its commands and unsaved editor text', async 
   await startOver(page)
   await expect(terminalInput).toBeVisible()
   await expect(page.getByText('pod/mine created')).toHaveCount(0)
+  await expect(button(page, texts.restore)).toBeVisible()
 })
 
 test('an incident is restored with its commands', async ({ page }) => {

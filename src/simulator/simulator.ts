@@ -20,7 +20,7 @@ import { LazyCode } from './lazy-code.ts'
 import { applyPrimitive, computeImplicitDuration, SLOW_IMPAIRMENT } from './machines.ts'
 import type { Micros } from './micros.ts'
 import { deepFreeze } from './plain-data.ts'
-import type { Delivery, HostName, Message, ProcessDefinition, ProcessId } from './process.ts'
+import type { Delivery, Disks, HostName, Message, ProcessDefinition, ProcessId } from './process.ts'
 import { SimulationFailure } from './simulation-failure.ts'
 import type { SimulatorOptions } from './simulator-options.ts'
 import { createTraceRecorder } from './simulator-options.ts'
@@ -372,6 +372,11 @@ export class Simulator implements FaultContext {
   /** Returns the state of a process, or undefined while it is down. The caller must not mutate it. */
   stateOf(id: ProcessId): unknown {
     return this.slotOf(id).state
+  }
+
+  /** See `SlotTable.diskOf`. */
+  diskOf<Kind extends keyof Disks>(kind: Kind, id: ProcessId): Disks[Kind] | undefined {
+    return this.slotTable.diskOf(kind, id)
   }
 
   slotOf(id: ProcessId): Slot {

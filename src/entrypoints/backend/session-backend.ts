@@ -237,8 +237,9 @@ export class SessionBackend {
   /** Validates and dispatches a call. Throws errors that `toCallError` can convert. */
   call<Name extends CallName>(name: Name, args: CallArguments<Name>): CallResult<Name> {
     if (!isSimpleValidCall(name, args)) getModule('schemas').validateCall(name, args)
+    const handle = (): CallResult<Name> => this.handlers[name](...args)
     try {
-      return this.handlers[name](...args)
+      return this.current === null ? handle() : this.snapshots.trackFiles(this.current, name, handle)
     } catch (error) {
       this.recordFailure(error)
       throw error

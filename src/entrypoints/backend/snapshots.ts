@@ -1,9 +1,11 @@
 // Takes the snapshots from which the page can restore the open session: immediately after each action, and
 // periodically during playback.
 
+import { findLostFiles } from '../../session/history/lost-files.ts'
 import { LIMITS } from '../../session/input/limits.ts'
+import type { CallName } from '../../session/protocol/calls.ts'
 import { HISTORY_FILE_PREFIX } from '../../session/protocol/calls.ts'
-import type { Snapshot } from '../../session/protocol/snapshot.ts'
+import type { LostFile, Snapshot } from '../../session/protocol/snapshot.ts'
 import { isWithinLinkLimits, serializeSession } from '../../session/share-links/write-link.ts'
 import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
@@ -17,6 +19,21 @@ export class Snapshotter {
   private sessionCount = 0
   private last = { key: '', end: 0, nextDueMillis: 0 }
   private timelines: { readonly key: string; readonly text?: string | undefined } = { key: '' }
+  private lostFiles: LostFile[] = []
+
+  /** Runs a call. If it leaves a branch of a lesson or an exercise, the next snapshot lists the files left behind. */
+  trackFiles<T>({ session, lesson, practice }: OpenedSession, name: CallName, call: () => T): T {
+    const { branch } = session
+    const mayAdvance = !lesson.isOffScript && (name === 'next' || name === 'submitAttempt')
+    const result = call()
+    const { scriptBranch } = session.lesson
+    const isLab = practice === null && scriptBranch === null
+    if (isLab || name === 'switchBranch' || session.branch.id === branch.id) return result
+    // After a hands-on step, the lesson continues with its own version of the file that the learner had to edit.
+    const hasAdvanced = mayAdvance && session.branch.id === scriptBranch
+    this.lostFiles.push(...findLostFiles(branch, session.branch, !hasAdvanced))
+    return result
+  }
 
   beginSession(): void {
     this.sessionCount++
@@ -45,7 +62,8 @@ export class Snapshotter {
     const interval = Math.max(MIN_INTERVAL_MILLIS, (text?.length ?? 0) / CHARACTERS_PER_MILLISECOND)
     this.last = { key, end, nextDueMillis: nowMillis + interval }
     const timelines = this.getTimelines(openedSession)
-    return { kind, text, timelines, sessionNumber: this.sessionCount, revision, isPlaying }
+    const lostFiles = this.lostFiles.splice(0)
+    return { kind, text, timelines, lostFiles, sessionNumber: this.sessionCount, revision, isPlaying }
   }
 
   /** The other timelines change far less often than the open one, so their text is reused. */

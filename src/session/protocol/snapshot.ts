@@ -1,6 +1,14 @@
 // The data from which a session can be restored. Like a share link, it holds commands and a digest, but no
 // cluster state.
 
+/** A file that the learner wrote on a branch that a lesson or an exercise has left. */
+export interface LostFile {
+  /** An absolute path. */
+  readonly path: string
+  readonly text: string
+  readonly isExecutable: boolean
+}
+
 export interface Snapshot {
   /**
    * `lab`: a free-play cluster. `lesson`: the learner follows a lesson's script. `detour`: the learner has
@@ -14,6 +22,8 @@ export interface Snapshot {
   readonly text: string | null
   /** The timelines that `text` omits, to pass to `open`. Undefined if there are none. */
   readonly timelines: string | undefined
+  /** The files that were lost since the previous snapshot. */
+  readonly lostFiles: readonly LostFile[]
   /** Increases whenever the backend opens a session. */
   readonly sessionNumber: number
   /** Changes with the session, its branch and its commands, but not with time. */

@@ -19,6 +19,7 @@ import { useHasRunCommand } from '../../../ui/store/run-command.ts'
 import { useSettings } from '../../../ui/store/settings.ts'
 import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.ts'
 import { useView } from '../../../ui/store/view.ts'
+import { offerLostFiles, useLostFiles } from './lost-files.ts'
 import { hasSameCommands, keepReplacedSession, trackWork } from './replaced-session.ts'
 import type { SavedSession } from './saved-sessions.ts'
 import {
@@ -96,6 +97,7 @@ export async function restoreSession(exercise?: OpenOptions['exercise']): Promis
     return false
   }
   wasRestored = true
+  offerLostFiles(saved.lostFiles)
   if (saved.isPlaying && exercise === undefined) await call('play', {})
   await announceRestored(saved.hadSourceFiles ? texts.restoredWithoutFiles : texts.restored)
   return true
@@ -151,6 +153,7 @@ function save(initialRevision: string | undefined): void {
     query: window.location.search,
     isUnchanged: isReplacement || (wasUnchanged && !hasNewAction),
     files: useFiles.getState().userFiles,
+    lostFiles: useLostFiles.getState().files,
     hadSourceFiles: getUserApplication() !== null,
     hasRunCommand: useHasRunCommand.getState(),
     attempt: useAttempt.getState(),
@@ -187,7 +190,8 @@ export function startAutosave(initialRevision?: string): void {
     }
   }
   saveNow()
-  for (const store of [useSnapshot, useFiles, useAttempt, useMode]) store.subscribe(saveNow)
+  useSnapshot.subscribe(({ snapshot }) => offerLostFiles(snapshot?.lostFiles ?? []))
+  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt, useMode]) store.subscribe(saveNow)
   // The URL may have changed since the last snapshot.
   window.addEventListener('pagehide', saveNow)
   confirmBeforeLosingWork(initialRevision)
@@ -243,9 +247,11 @@ export function recoverSession(): void {
   else reloadWith(latestSession)
 }
 
-/** Asks for confirmation, discards the session, and opens the link that it started from. */
+/** Asks for confirmation, and opens the link that the session started from. */
 export function startOver(): void {
   if (!window.confirm(currentAutosaveTexts().confirmStartOver)) return
+  // The new session offers to restore this one, unless it is the reason for starting over.
+  if (usesStorage() && useView.getState().disconnectReason === null) keepReplacedSession(latestSession)
   forgetAsLastLab()
   forgetSession()
   discardDrafts()

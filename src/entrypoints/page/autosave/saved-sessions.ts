@@ -2,6 +2,7 @@
 // keys, because a session's URL can change.
 
 import type { Attempt } from '../../../features/practice/ui/exercise/help-usage.ts'
+import type { LostFile } from '../../../session/protocol/snapshot.ts'
 import { LAST_LAB_KEY } from '../../../ui/store/page-load.ts'
 import {
   listStoredKeys,
@@ -27,6 +28,8 @@ export interface SavedSession {
   readonly isUnchanged: boolean
   /** The files of the YAML editor. */
   readonly files: Readonly<Record<string, string>>
+  /** The files that the page offers to restore. */
+  readonly lostFiles: readonly LostFile[]
   /** True if the cluster was built from the user's own files, which are never stored because they may contain secrets. */
   readonly hadSourceFiles: boolean
   readonly hasRunCommand: boolean
@@ -48,6 +51,9 @@ let currentKey = `${SESSION_PREFIX}${Math.random().toString(36).slice(2)}`
 
 const isString = (value: unknown): value is string => typeof value === 'string'
 
+const isLostFile = (value: unknown): value is LostFile =>
+  isString(Object(value).path) && isString(Object(value).text)
+
 function readJson(key: unknown): unknown {
   try {
     return isString(key) ? JSON.parse(readStored(key, AREA) ?? 'null') : null
@@ -66,6 +72,7 @@ export function parseSession(value: unknown): SavedSession | null {
     query,
     isUnchanged,
     files,
+    lostFiles,
     hadSourceFiles,
     hasRunCommand,
     attempt,
@@ -81,6 +88,7 @@ export function parseSession(value: unknown): SavedSession | null {
     query: isString(query) ? query : window.location.search,
     isUnchanged: isUnchanged === true,
     files: { ...files },
+    lostFiles: Array.isArray(lostFiles) ? lostFiles.filter(isLostFile) : [],
     hadSourceFiles: hadSourceFiles === true,
     hasRunCommand: hasRunCommand === true,
     attempt: { startedAt, hints, sawSolution: sawSolution === true },

@@ -17,6 +17,9 @@ const en = {
   crashed: (reason: string) => `The simulation has crashed (${reason}).`,
   unresponsive: 'The simulation isn’t responding. You can wait for it, or restore your session.',
   restore: 'Restore session',
+  lostFiles: (names: readonly string[], count: number) =>
+    `Your changes to ${names.join(', ')}${count > names.length ? ` and ${count - names.length} more` : ''} were undone. You can restore them until you dismiss this message.`,
+  restoreFiles: 'Restore files',
 }
 
 const zhCN: typeof en = {
@@ -32,6 +35,9 @@ const zhCN: typeof en = {
   crashed: (reason) => `模拟器已崩溃（${reason}）。`,
   unresponsive: '模拟器没有响应。可以继续等待，也可以恢复会话。',
   restore: '恢复会话',
+  lostFiles: (names, count) =>
+    `你对 ${names.join('、')} ${count > names.length ? `等 ${count} 个文件` : ''}的修改已撤销。关闭此提示前，仍可恢复。`,
+  restoreFiles: '恢复文件',
 }
 
 export const autosaveTexts = { en, 'zh-CN': zhCN }

@@ -1,0 +1,132 @@
+// The learner's files survive a retry, an undo and a new release. The fixture was written by the code of
+// fd9add2f3. Never regenerate it, because it proves that the old format can still be read.
+
+import { readFileSync } from 'node:fs'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { decodeRecord, encodeRecord } from '../../../features/practice/model/record.ts'
+import { syncProgress } from '../../../ui/course/learning-path/progress-store.ts'
+import { recordProgress } from '../../../ui/course/learning-path/record-progress.ts'
+import { catalogs } from '../../../ui/i18n/catalog.ts'
+import { call } from '../../../ui/store/backend.ts'
+import { useFiles } from '../../../ui/store/files.ts'
+import { useNotices } from '../../../ui/store/notices.ts'
+import { useView } from '../../../ui/store/view.ts'
+import { createMemoryStorage } from '../../../ui/testing/memory-storage.ts'
+import { openVitrine } from '../../../ui/testing/open-vitrine.ts'
+import { useLostFiles } from './lost-files.ts'
+import { peekSession } from './saved-sessions.ts'
+import { autosaveTexts } from './texts.ts'
+
+const OLD = JSON.parse(readFileSync('src/entrypoints/page/autosave/testing/saved-by-fd9add2f3.json', 'utf8'))
+
+const history = {
+  state: null as unknown,
+  replaceState(state: unknown) {
+    this.state = state
+  },
+}
+const type = (line: string, files = {}) => call('kubectl', { line, files, typed: true })
+const listOffered = () => useLostFiles.getState().files.map(({ path }) => path)
+
+function clearOffers(): void {
+  useNotices.setState({ notices: [] })
+  useLostFiles.setState({ files: [] })
+}
+
+async function acceptOffer(): Promise<void> {
+  const actions = useNotices.getState().notices.flatMap((notice) => notice.actions ?? [])
+  actions.find(({ label }) => label === autosaveTexts.en.restoreFiles)!.run()
+  await new Promise((resolve) => useLostFiles.subscribe(resolve))
+}
+
+async function restore(session: unknown, exercise?: Record<string, string>): Promise<void> {
+  clearOffers()
+  history.state = { session }
+  expect(await (await import('./autosave.ts')).restoreSession(exercise)).toBe(true)
+}
+
+beforeAll(async () => {
+  await openVitrine({ scenario: 'lab', nodes: 1, etcd: 1 })
+  Object.assign(window, {
+    location: new URL('http://localhost/?scenario=lab'),
+    history,
+    addEventListener: vi.fn(),
+  })
+  vi.stubGlobal('PerformanceNavigationTiming', class {})
+  // The module reads `window` when it loads.
+  const { startAutosave } = await import('./autosave.ts')
+  startAutosave()
+  recordProgress()
+})
+
+beforeEach(() => {
+  for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, createMemoryStorage())
+  useFiles.setState({ userFiles: {} })
+  clearOffers()
+})
+
+test('each "Try again" in a challenge offers the files back, even after a reload', async () => {
+  await call('open', { scenario: 'gateway' })
+  await call('challenge', 'beta-site')
+  await type('cp route.yaml beta.yaml; cp route.yaml copy.yaml; nano beta.yaml')
+  await type('wq', { 'beta.yaml': 'mistake\n' })
+  await type('kubectl apply -f beta.yaml')
+  for (const reloads of [false, true]) {
+    await call('challenge', 'beta-site')
+    if (reloads) await restore(peekSession())
+    expect(listOffered()).toEqual(['/home/learner/beta.yaml', '/home/learner/copy.yaml'])
+    await acceptOffer()
+    expect((await type('cat beta.yaml')).stdout).toBe('mistake\n')
+    expect(useView.getState().lesson?.challenge?.outcome).toBe('open')
+  }
+})
+
+test('restarting a hands-on step offers all edits, and completing it only the additional files', async () => {
+  await call('open', { scenario: 'first-yaml' })
+  await call('goToStep', 2)
+  await call('submitAttempt', { line: 'echo "# mine" >> shop.yaml; echo mine > notes' })
+  await call('goToStep', 2)
+  expect(listOffered()).toEqual(['/home/learner/shop.yaml', '/home/learner/notes'])
+  await acceptOffer()
+  await call('submitAttempt', { line: 'kubectl apply -f shop.yaml' })
+  expect(listOffered()).toEqual(['/home/learner/notes'])
+})
+
+test("an undo in an exercise offers the learner's files, but not those of its setup", async () => {
+  await call('open', { scenario: 'exercise', exercise: OLD.exerciseFiles })
+  await call('seek', { at: 70_000_000 })
+  await type(`mkdir "it's"; echo 'echo ran' > "it's/run.sh"; chmod +x */run.sh; kubectl get nodes`)
+  await call('seek', { at: 60_500_000 })
+  await type('true')
+  expect(listOffered()).toEqual(["/root/it's/run.sh"])
+  await acceptOffer()
+  expect((await type('./*/run.sh')).stdout).toBe('ran\n')
+})
+
+/** Like new timings, another seed changes the digest and the generated names. */
+const changeSeed = (text: string): string =>
+  text.startsWith('{')
+    ? text.replace(/"seed":\d+/, '"seed":99')
+    : encodeRecord({ ...decodeRecord(text), seed: 99 })
+
+describe.each(['lab', 'challenge', 'exercise'])('a saved %s from fd9add2f3', (kind) => {
+  const saved = OLD.sessions[kind]
+
+  async function expectWorkToSurvive(text: string): Promise<void> {
+    localStorage.setItem('vitrine.progress', OLD.progress)
+    await restore({ ...saved, text }, kind === 'exercise' ? OLD.exerciseFiles : undefined)
+    expect((await type('cat typed.txt edited.txt')).stdout).toBe('typed\nedited\n')
+    expect(peekSession()?.files).toEqual({ 'editor.yaml': 'kind: Pod\n' })
+    expect(syncProgress()).toEqual(JSON.parse(OLD.progress))
+    expect(syncProgress().won).toEqual(['beta-site'])
+  }
+
+  test('keeps its files and the progress', () => expectWorkToSurvive(saved.text))
+
+  test('keeps them if the replay differs, and says so', async () => {
+    // Without its request, the challenge is no longer solved.
+    await expectWorkToSurvive(changeSeed(saved.text).replace('Host: beta', 'Host: other'))
+    expect(useView.getState().lesson?.challenge?.outcome).not.toBe('reached')
+    expect(useNotices.getState().notices.map(({ text }) => text)).toContain(catalogs.en.replay.different)
+  })
+})
