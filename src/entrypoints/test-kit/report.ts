@@ -64,7 +64,7 @@ export async function fetchLogText(server: ServerProcess): Promise<string> {
   const { start, isComplete, entries } = await fetchLog(server)
   const notice = isComplete
     ? ''
-    : 'This cluster is large, so only actions are listed. cluster.log() has all entries.\n'
+    : 'This cluster is large, so only actions are listed. cluster.log() returns all entries.\n'
   return notice + entries.map((entry) => `${formatEntry(entry, start)}\n`).join('')
 }
 

@@ -113,7 +113,7 @@ export function notReady(node: string): RoundExplanations {
 export const awaitsTaint = (node: string): Explanation => ({
   heading: text(`${node} is NotReady`, `${node} 处于 NotReady`),
   detail: text(
-    'The node controller taints it next. By default, it taints at most one node every 10 s.',
+    'Next, the node controller adds a taint. By default, it taints at most one node every 10 s.',
     '接下来节点控制器会添加污点，默认每 10 秒最多处理一个节点。',
   ),
 })
