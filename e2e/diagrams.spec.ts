@@ -158,7 +158,7 @@ async function findViolationsInSteps(
 
 const lessonsByLength = lessons.toSorted((a, b) => b.steps.length - a.steps.length)
 
-for (const lesson of sampleRowsWithChanged(lessonsByLength, 17, ({ path }) => path))
+for (const lesson of sampleRowsWithChanged(lessonsByLength, 34, ({ path }) => path))
   test(`every diagram of ${lesson.name} is legible`, async ({ page, open }) => {
     test.setTimeout(400_000)
     await page.emulateMedia({ reducedMotion: 'reduce' })
