@@ -52,7 +52,7 @@ const LEADER_ELECTION_IDENTITY: Identity = { user: USER, userAgent: `${USER_AGEN
 const EVENTS_IDENTITY: Identity = { user: USER, userAgent: `${USER_AGENT}/events` }
 const LEASE_NAMESPACE = 'kube-system'
 const LEASE_NAME = 'kube-scheduler'
-const IDENTITY_SUFFIX_LENGTH = 10
+const IDENTITY_SUFFIX_LENGTH = 7
 
 const client: Client<SchedulerState> = new Client<SchedulerState>({
   state: (state) => state.client,
