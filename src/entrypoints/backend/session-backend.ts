@@ -23,15 +23,11 @@ import type { ApplicationReader } from '../../session/readers/application/index.
 import { queryRows } from '../../session/readers/inspector/rows.ts'
 import { findAdjacentStop, resolvePosition } from '../../session/readers/walkthroughs/navigation.ts'
 import type { Session } from '../../session/session.ts'
-import {
-  createShareLink,
-  isWithinLinkLimits,
-  serializeSession,
-} from '../../session/share-links/write-link.ts'
 import { SimulationFailure } from '../../simulator/simulation-failure.ts'
 import type { BackendOptions, WorldSettings } from './backend-options.ts'
 import { listScenarioSummaries, loadScenarios } from './built-in-scenarios.ts'
 import { toCallError } from './call-error.ts'
+import { encodeLink, exportSession, shareSession } from './export-session.ts'
 import { buildScenarioView, FrameBuilder } from './frame-builder.ts'
 import { lazyCode } from './lazy-code.ts'
 import { ALL_MODULES, getModule, loadModules } from './load-modules.ts'
@@ -174,12 +170,9 @@ export class SessionBackend {
     etcdLog: () => getModule('etcdLog').readEtcdLog(this.active.session),
     digest: () => this.active.session.branch.recording.digestAt(this.active.session.length),
     switchBranch: (id) => this.switchBranch(id),
-    share: () => {
-      const { link, session } = this
-      return isWithinLinkLimits(session, link) ? link : getModule('compression').compressLink(session, link)
-    },
+    share: () => shareSession(this.active),
     ownFile: () => this.active.rawOptions.file ?? null,
-    export: (format) => this.export(format),
+    export: (format) => exportSession(this.active, format),
     recordLesson: () => getModule('authoring').recordLesson(this.active.session, lazyCode),
     recordSteps: () => getModule('authoring').recordSteps(this.active.session),
     stepReports: () => getModule('authoring').collectStepReports(this.active.session),
@@ -457,26 +450,6 @@ export class SessionBackend {
     return { ...view, ...replayResult }
   }
 
-  private export(format: CallArguments<'export'>[0]): string {
-    const { session, lesson, rawOptions } = this.active
-    if (format === 'history')
-      return getModule('compression').formatHistoryFile(
-        serializeSession(session, lesson.getPosition(), rawOptions),
-      )
-    if (format === 'test') return getModule('authoring').recordTest(session)
-    if (format !== 'scenario') return getModule('exports').exportAs(session, format)
-    const authoring = getModule('authoring')
-    const { draft, leftOut } = authoring.recordLesson(session, lazyCode)
-    return authoring.serializeLesson({ ...draft, title: session.scenario.title }, leftOut)
-  }
-
-  private get link(): string {
-    const { session, lesson, rawOptions, practice } = this.active
-    return practice === null
-      ? createShareLink(session, lesson.getPosition(), rawOptions)
-      : getModule('exercises').encodeRecord(practice.record)
-  }
-
   private answerQuestion(question: string, option: string): null {
     const { session, lesson } = this.active
     checkAnswer(session.scenario, question, option)
@@ -495,7 +468,7 @@ export class SessionBackend {
       seed: error.seed,
       seq: error.seq,
       process: error.process,
-      link: this.link,
+      link: encodeLink(this.current),
     }
   }
 }
