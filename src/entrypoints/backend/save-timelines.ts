@@ -2,6 +2,7 @@
 // their actions, so each action is stored once. `restore-timelines.ts` reads the result.
 
 import type { Branch, BranchIdentity } from '../../session/history/branch.ts'
+import { LIMITS } from '../../session/input/limits.ts'
 import { branchLabel } from '../../session/readers/frames/action-labels.ts'
 import type { DormantBranch, Session } from '../../session/session.ts'
 import { digestBefore } from '../../session/share-links/write-link.ts'
@@ -22,7 +23,10 @@ export const listOtherBranches = (session: Session): readonly Branch[] =>
   )
 
 function toDormant({ session, practice }: OpenedSession, branch: Branch): DormantBranch {
-  const { viewedUntil, leftScriptAt } = branch
+  const { leftScriptAt } = branch
+  // A longer timeline couldn't be opened at all. The page warned when this one passed the limit.
+  const maxTime = practice === null ? session.bootedAt + LIMITS.historyMicros : LIMITS.linkMicros
+  const viewedUntil = Math.min(branch.viewedUntil, maxTime)
   const actions = practice?.listActions(branch) ?? session.listActions(branch)
   return {
     identity: identityOf(branch),

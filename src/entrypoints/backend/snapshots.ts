@@ -6,7 +6,7 @@ import { LIMITS } from '../../session/input/limits.ts'
 import type { CallName } from '../../session/protocol/calls.ts'
 import { HISTORY_FILE_PREFIX } from '../../session/protocol/calls.ts'
 import type { LostFile, Snapshot } from '../../session/protocol/snapshot.ts'
-import { isWithinLinkLimits, serializeSession } from '../../session/share-links/write-link.ts'
+import { serializeSession } from '../../session/share-links/write-link.ts'
 import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
 import { listOtherBranches, serializeTimelines } from './save-timelines.ts'
@@ -76,10 +76,7 @@ export class Snapshotter {
   }
 
   private serialize({ session, lesson, practice, rawOptions }: OpenedSession, end: number): string | null {
-    if (practice !== null) {
-      const recording = getModule('exercises').encodeRecord(practice.recordUntil(end))
-      return isWithinLinkLimits(session, recording) ? recording : null
-    }
+    if (practice !== null) return getModule('exercises').encodeRecordWithinLimits(practice.recordUntil(end))
     if (end - session.bootedAt > LIMITS.historyMicros) return null
     // The final brace closes the JSON object that the prefix opens.
     return `${HISTORY_FILE_PREFIX}${serializeSession(session, lesson.getPosition(), rawOptions, end)}}`

@@ -6,4 +6,10 @@ export { readCourse } from './format/read-course.ts'
 export { readExercise } from './format/read-exercise.ts'
 export { makeIncident } from './incidents/make-incident.ts'
 export { buildExerciseScenario, Practice } from './practice.ts'
-export { decodeRecord, encodeRecord, extractTypedLines, practiceAction } from './record.ts'
+export {
+  decodeRecord,
+  encodeRecord,
+  encodeRecordWithinLimits,
+  extractTypedLines,
+  practiceAction,
+} from './record.ts'

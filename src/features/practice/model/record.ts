@@ -57,6 +57,15 @@ const schema = z.strictObject({
 export const encodeRecord = (record: PracticeRecord): string =>
   toBase64Url(deflateSync(strToU8(JSON.stringify(record)), { level: 9 }))
 
+/** Like `encodeRecord`, but returns null if the record is too long or too large to be opened again. */
+export function encodeRecordWithinLimits(record: PracticeRecord): string | null {
+  if (record.cursor > LIMITS.linkMicros || record.acts.length > LIMITS.linkCommands) return null
+  // Repeated saves of a file compress well, so a short text can still exceed the limit of `parse`.
+  if (strToU8(JSON.stringify(record)).length > LIMITS.file) return null
+  const text = encodeRecord(record)
+  return text.length > LIMITS.link ? null : text
+}
+
 /** @throws CommandError if the text is corrupt */
 export const decodeRecord = (text: string): PracticeRecord => parse(text) as PracticeRecord
 
