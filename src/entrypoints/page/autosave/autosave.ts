@@ -67,6 +67,22 @@ function takeSavedSession(): SavedSession | null {
   return isRevisit() && usesStorage() ? loadSession() : null
 }
 
+/** If the worker rejects the other timelines, opens the current one alone and says so. */
+async function openSavedSession({ text, timelines }: SavedSession, exercise: OpenOptions['exercise']) {
+  const options: OpenOptions =
+    exercise === undefined
+      ? { scenario: 'file', history: text }
+      : { scenario: 'exercise', exercise, shared: text }
+  try {
+    return await call('open', { ...options, timelines })
+  } catch (error) {
+    if (timelines === undefined || useView.getState().disconnectReason !== null) throw error
+    const result = await call('open', options)
+    notify(currentAutosaveTexts().damagedTimelines)
+    return result
+  }
+}
+
 /**
  * Opens the session that was saved for this page. Resolves with false if there is none, or if the worker rejects it.
  * @param exercise the files of the exercise or incident that the URL names
@@ -83,12 +99,7 @@ export async function restoreSession(exercise?: OpenOptions['exercise']): Promis
   useHasRunCommand.setState(saved.hasRunCommand)
   useMode.setState({ dropScreen: false })
   try {
-    const { replay } = await call(
-      'open',
-      exercise === undefined
-        ? { scenario: 'file', history: saved.text, timelines: saved.timelines }
-        : { scenario: 'exercise', exercise, shared: saved.text, timelines: saved.timelines },
-    )
+    const { replay } = await openSavedSession(saved, exercise)
     if (replay !== undefined) await notifyReplayMismatch(replay)
   } catch (error) {
     if (useView.getState().disconnectReason !== null) throw error

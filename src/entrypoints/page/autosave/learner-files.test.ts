@@ -103,6 +103,12 @@ test("an undo in an exercise offers the learner's files, but not those of its se
   expect((await type('./*/run.sh')).stdout).toBe('ran\n')
 })
 
+test('the current timeline is restored even if the others are unreadable', async () => {
+  await restore({ ...OLD.sessions.lab, timelines: '{"current":' })
+  expect(useNotices.getState().notices.map(({ text }) => text)).toContain(autosaveTexts.en.damagedTimelines)
+  expect((await type('cat typed.txt')).stdout).toBe('typed\n')
+})
+
 /** Like new timings, another seed changes the digest and the generated names. */
 const changeSeed = (text: string): string =>
   text.startsWith('{')

@@ -9,6 +9,7 @@ const en = {
   restoreFailed: (reason: string) => `Your session couldn’t be restored: ${reason}`,
   replaced: 'This is a new session. You can restore your previous work until you dismiss this message.',
   damagedSession: 'A saved session was damaged and couldn’t be restored.',
+  damagedTimelines: 'Only the current timeline was restored, because the others were damaged or too large.',
   damagedExam: 'A saved exam was damaged and couldn’t be restored.',
   confirmStartOver: 'Discard your work in this session and start over?',
   storageUnavailable:
@@ -28,6 +29,7 @@ const zhCN: typeof en = {
   restoreFailed: (reason) => `无法恢复会话：${reason}`,
   replaced: '已开始新会话。关闭此提示前，仍可恢复之前的会话。',
   damagedSession: '保存的会话已损坏，无法恢复。',
+  damagedTimelines: '其他时间线已损坏或过大，仅恢复了当前时间线。',
   damagedExam: '保存的考试记录已损坏，无法恢复。',
   confirmStartOver: '放弃本次会话中的所有操作并重新开始？',
   storageUnavailable: '浏览器存储被禁用或已满，无法保存进度。刷新或关闭页面后，进度可能丢失。',
