@@ -69,3 +69,16 @@ test('each truncated value in storage is reported once', async () => {
   localStorage.setItem('vitrine.exam 1', '{"name":')
   expect([removeDamagedExams(), removeDamagedExams()]).toEqual([true, false])
 })
+
+test('"Start over" keeps a session that fills more than half of the storage', async () => {
+  await call('kubectl', { line: 'true', files: { large: 'x'.repeat(100_000) } })
+  const { setItem } = sessionStorage
+  Object.getPrototypeOf(sessionStorage).setItem = (key: string, value: string) => {
+    if (Object.values({ ...sessionStorage, [key]: value }).join('').length > 150_000) throw new Error('full')
+    setItem(key, value)
+  }
+  window.confirm = () => true
+  const { startOver } = await import('./autosave.ts')
+  startOver()
+  expect(loadReplacedSession()?.text).toContain('"large"')
+})

@@ -261,10 +261,11 @@ export function recoverSession(): void {
 /** Asks for confirmation, and opens the link that the session started from. */
 export function startOver(): void {
   if (!window.confirm(currentAutosaveTexts().confirmStartOver)) return
-  // The new session offers to restore this one, unless it is the reason for starting over.
-  if (usesStorage() && useView.getState().disconnectReason === null) keepReplacedSession(latestSession)
+  // Delete the stored session first, because storage may have no space for two copies.
   forgetAsLastLab()
   forgetSession()
+  // The new session offers to restore this one, unless it is the reason for starting over.
+  if (usesStorage() && useView.getState().disconnectReason === null) keepReplacedSession(latestSession)
   discardDrafts()
   reloadWith(null, replaceFragment(window.location.hash === '' ? '' : initialFragment))
 }
