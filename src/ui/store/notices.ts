@@ -6,7 +6,7 @@ interface NoticeOptions {
   /** The default is a warning. A `blocking` notice can't be closed, because the page doesn't work while it applies. */
   readonly severity?: 'info' | 'blocking'
   readonly actions?: readonly { readonly label: string; run(): void }[]
-  /** Called if the user closes the notice. */
+  /** Called if the user closes the notice. Newer notices don't displace one that has this callback. */
   readonly onClose?: () => void
 }
 
@@ -25,8 +25,8 @@ const MAX_NOTICES = 3
 export const useNotices = create<Notices>(() => ({ notices: [], lastId: 0 }))
 
 /**
- * Shows a message, replacing any notice with the same text. Only the newest `MAX_NOTICES` notices and the
- * blocking ones are kept.
+ * Shows a message, replacing any notice with the same text. Only the newest `MAX_NOTICES` notices, the
+ * blocking ones and those with `onClose` are kept.
  */
 export function notify(text: string, options: NoticeOptions = {}): void {
   useNotices.setState(({ notices, lastId }) => {
@@ -34,7 +34,10 @@ export function notify(text: string, options: NoticeOptions = {}): void {
     const all = [...notices.filter((notice) => notice.text !== text), { ...options, id, text }]
     const firstRecentIndex = all.length - MAX_NOTICES
     return {
-      notices: all.filter(({ severity }, index) => severity === 'blocking' || index >= firstRecentIndex),
+      notices: all.filter(
+        ({ severity, onClose }, index) =>
+          severity === 'blocking' || onClose !== undefined || index >= firstRecentIndex,
+      ),
       lastId: id,
     }
   })

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { removeDamagedExams } from '../../../features/practice/ui/exam/exam-storage.ts'
 import { call } from '../../../ui/store/backend.ts'
-import { useNotices } from '../../../ui/store/notices.ts'
+import { notify, useNotices } from '../../../ui/store/notices.ts'
 import { createMemoryStorage } from '../../../ui/testing/memory-storage.ts'
 import { openVitrine } from '../../../ui/testing/open-vitrine.ts'
 import { loadReplacedSession, removeDamagedSessions } from './saved-sessions.ts'
@@ -81,4 +81,11 @@ test('"Start over" keeps a session that fills more than half of the storage', as
   const { startOver } = await import('./autosave.ts')
   startOver()
   expect(loadReplacedSession()?.text).toContain('"large"')
+})
+
+test('newer notices do not displace an offer to restore work', async () => {
+  await createNamespace('offered')
+  await call('open', LAB)
+  for (const text of ['a', 'b', 'c', 'd']) notify(text)
+  expect(listNotices().map(({ text }) => text)).toEqual([autosaveTexts.en.replaced, 'b', 'c', 'd'])
 })
