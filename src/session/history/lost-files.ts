@@ -1,5 +1,5 @@
 // Finds the files that the learner wrote on one branch and that another lacks, so that the page can offer them
-// back. It covers the machine on which the terminal starts, but not other nodes or containers.
+// back. It covers the learner's computer and the nodes, but not containers.
 
 import { readNodeFiles } from '../../cluster/node/runtime/programs/node-disk.ts'
 import type { FileEntry } from '../../linux/files/files.ts'
@@ -9,18 +9,20 @@ import type { TerminalState } from '../../tools/terminal/terminal-state.ts'
 import type { LostFile } from '../protocol/snapshot.ts'
 import type { Branch } from './branch.ts'
 
-/** Programs keep their own state in these directories. */
-const PROGRAM_STATE_PATTERN = /^\/(?:run|var\/(?:cache|lib|log))\/|\/\.(?:cache|config)\//
+/** Programs keep their own state in these directories. The kubelet's configuration files are the exception. */
+const PROGRAM_STATE_PATTERN =
+  /^\/(?:run|var\/(?:cache|lib(?!\/kubelet\/[^/]+$)|log))\/|\/\.(?:cache|config)\//
+const REMOTE_ACCESS_PATTERN = /\b(?:ssh|scp|docker exec)\b/
 
 const getTerminal = ({ simulator }: Branch) =>
   simulator.stateOf(processId('kubectl')) as TerminalState | undefined
 
-/** Returns the files at the branch's head. A null entry is a deleted file. */
-function readFiles(branch: Branch): ReadonlyMap<string, FileEntry | null> {
-  const terminal = getTerminal(branch)
-  if (terminal === undefined) return new Map()
-  const { machine } = getScriptTarget(terminal)
-  if (machine === undefined) return terminal.laptop.files
+/**
+ * Returns the files at the branch's head. A null entry is a deleted file.
+ * @param machine undefined for the learner's computer
+ */
+function readFiles(branch: Branch, machine: string | undefined): ReadonlyMap<string, FileEntry | null> {
+  if (machine === undefined) return getTerminal(branch)?.laptop.files ?? new Map()
   const disk = branch.simulator.diskOf('containerd', processId(`${machine}/containerd`))
   const bufferedWrites = branch.simulator.diskOf('systemd', processId(`${machine}/systemd`))?.files ?? []
   return new Map([...(disk === undefined ? [] : readNodeFiles(disk)), ...bufferedWrites])
@@ -34,18 +36,40 @@ function isWrittenByLearner({ commands }: Branch, modifiedAt: number): boolean {
   return writer?.command.do === 'kubectl' && !writer.scripted
 }
 
+/** Without remote access, a file on another node can only have been written by a Pod or a daemon. */
+const hasUsedRemoteAccess = ({ commands }: Branch): boolean =>
+  commands.some(
+    ({ command, scripted }) =>
+      command.do === 'kubectl' &&
+      !scripted &&
+      [command.line, ...Object.values(command.files)].some((text) => REMOTE_ACCESS_PATTERN.test(text)),
+  )
+
 /** @param includesChanged false to omit the files of which `next` has another version */
 export function findLostFiles(previous: Branch, next: Branch, includesChanged: boolean): readonly LostFile[] {
-  const remainingFiles = readFiles(next)
+  const terminal = getTerminal(previous)
+  if (terminal === undefined) return []
+  const findOnMachine = (machine: string | undefined): readonly LostFile[] => {
+    const remainingFiles = readFiles(next, machine)
+    return [...readFiles(previous, machine)].flatMap(([path, entry]) => {
+      if (entry?.kind !== 'file' || PROGRAM_STATE_PATTERN.test(path)) return []
+      const { text, mode, at } = entry
+      const remaining = remainingFiles.get(path)
+      if (remaining?.kind === 'file' && (remaining.text === text || !includesChanged)) return []
+      return isWrittenByLearner(previous, at) ? [{ path, text, isExecutable: (mode & 0o100) !== 0 }] : []
+    })
+  }
   // The page and the lesson attach these files again, by their relative names.
-  const attachedFiles = Object.entries(getTerminal(previous)?.laptop.attachedFiles ?? {})
-  return [...readFiles(previous)].flatMap(([path, entry]) => {
-    if (entry?.kind !== 'file' || PROGRAM_STATE_PATTERN.test(path) || !isWrittenByLearner(previous, entry.at))
-      return []
-    const { text, mode } = entry
-    const remaining = remainingFiles.get(path)
-    if (remaining?.kind === 'file' && (remaining.text === text || !includesChanged)) return []
-    const isAttached = attachedFiles.some(([name, content]) => content === text && path.endsWith(`/${name}`))
-    return isAttached ? [] : [{ path, text, isExecutable: (mode & 0o100) !== 0 }]
-  })
+  const isAttached = ({ path, text }: LostFile): boolean =>
+    Object.entries(terminal.laptop.attachedFiles).some(
+      ([name, content]) => content === text && path.endsWith(`/${name}`),
+    )
+  const localMachine = getScriptTarget(terminal).machine
+  const localFiles = findOnMachine(localMachine).filter((file) => !isAttached(file))
+  if (!hasUsedRemoteAccess(previous)) return localFiles
+  const remoteFiles = previous.simulator
+    .hosts()
+    .filter(({ name }) => name !== localMachine)
+    .flatMap(({ name }) => findOnMachine(name).map((file) => ({ ...file, machine: name })))
+  return [...localFiles, ...remoteFiles]
 }

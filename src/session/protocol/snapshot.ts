@@ -3,6 +3,8 @@
 
 /** A file that the learner wrote on a branch that a lesson or an exercise has left. */
 export interface LostFile {
+  /** The machine to reach with `ssh`. Undefined for the one on which the terminal starts. */
+  readonly machine?: string | undefined
   /** An absolute path. */
   readonly path: string
   readonly text: string

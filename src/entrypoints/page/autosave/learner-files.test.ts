@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { decodeRecord, encodeRecord } from '../../../features/practice/model/record.ts'
+import { MAX_FILE_BYTES } from '../../../session/protocol/calls.ts'
 import { syncProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { recordProgress } from '../../../ui/course/learning-path/record-progress.ts'
 import { catalogs } from '../../../ui/i18n/catalog.ts'
@@ -13,7 +14,7 @@ import { useNotices } from '../../../ui/store/notices.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { createMemoryStorage } from '../../../ui/testing/memory-storage.ts'
 import { openVitrine } from '../../../ui/testing/open-vitrine.ts'
-import { useLostFiles } from './lost-files.ts'
+import { offerLostFiles, useLostFiles } from './lost-files.ts'
 import { peekSession } from './saved-sessions.ts'
 import { autosaveTexts } from './texts.ts'
 
@@ -35,8 +36,7 @@ function clearOffers(): void {
 
 async function acceptOffer(): Promise<void> {
   const actions = useNotices.getState().notices.flatMap((notice) => notice.actions ?? [])
-  actions.find(({ label }) => label === autosaveTexts.en.restoreFiles)!.run()
-  await new Promise((resolve) => useLostFiles.subscribe(resolve))
+  await actions.find(({ label }) => label === autosaveTexts.en.restoreFiles)!.run()
 }
 
 async function restore(session: unknown, exercise?: Record<string, string>): Promise<void> {
@@ -107,6 +107,37 @@ test('the current timeline is restored even if the others are unreadable', async
   await restore({ ...OLD.sessions.lab, timelines: '{"current":' })
   expect(useNotices.getState().notices.map(({ text }) => text)).toContain(autosaveTexts.en.damagedTimelines)
   expect((await type('cat typed.txt')).stdout).toBe('typed\n')
+})
+
+test('files on another node are offered too, and stay on offer while that node is down', async () => {
+  const index = OLD.exerciseFiles['index.json'].replace('1node', '2nodes')
+  await call('open', { scenario: 'exercise', exercise: { ...OLD.exerciseFiles, 'index.json': index } })
+  await call('seek', { at: 70_000_000 })
+  await type('echo local > notes; ssh node01')
+  await type(`echo remote > notes; mkdir "it's"; echo 'echo ran' > "it's/run.sh"; chmod +x */run.sh`)
+  await type('echo "# mine" >> /var/lib/kubelet/config.yaml')
+  await call('seek', { at: 69_000_000 })
+  const { id } = await call('fault', { fault: 'host-down', target: 'node01' })
+  await acceptOffer()
+  expect(listOffered().sort()).toEqual(["/root/it's/run.sh", '/root/notes', '/var/lib/kubelet/config.yaml'])
+  await call('heal', id)
+  await type('sleep 60')
+  await acceptOffer()
+  expect(listOffered()).toEqual([])
+  const remoteLine = 'cat notes; ./*/run.sh; tail -n 1 /var/lib/kubelet/config.yaml'
+  const { stdout } = await type(`ls /tmp | grep restore; cat notes; ssh node01 '${remoteLine}'`)
+  expect(stdout).toBe('local\nremote\nran\n# mine\n')
+})
+
+test('a file that is too large to restore does not block the others', async () => {
+  await call('open', { scenario: 'lab', nodes: 1, etcd: 1 })
+  offerLostFiles([
+    { path: '/tmp/large', text: 'x'.repeat(MAX_FILE_BYTES + 1), isExecutable: false },
+    { path: '/tmp/small', text: 'mine', isExecutable: false },
+  ])
+  await acceptOffer()
+  expect(listOffered()).toEqual(['/tmp/large'])
+  expect((await type('cat /tmp/small')).stdout).toBe('mine')
 })
 
 /** Like new timings, another seed changes the digest and the generated names. */

@@ -8,57 +8,59 @@ import { getCurrentHandsOnStep } from '../../../ui/store/hands-on-step.ts'
 import { notify, showNotice } from '../../../ui/store/notices.ts'
 import { runCommand } from '../../../ui/store/run-command.ts'
 import { DEFAULT_PROMPT, getPromptText } from '../../../ui/store/terminal.ts'
+import { buildRestoreCommands } from './restore-commands.ts'
 import { currentAutosaveTexts } from './texts.ts'
 
 const MAX_NAMED_FILES = 3
-/** Keeps each command within the backend's limits on attached files and on the length of a line. */
-const FILES_PER_COMMAND = 12
 
 /** The files on offer, which are saved with the session. */
 export const useLostFiles = create<{ readonly files: readonly LostFile[] }>(() => ({ files: [] }))
 
 let hideNotice = (): void => {}
 
-function endOffer(): void {
-  hideNotice()
-  useLostFiles.setState({ files: [] })
+const withMachine = ({ machine }: LostFile, path: string): string =>
+  machine === undefined ? path : `${machine}:${path}`
+
+const isSameFile = (a: LostFile, b: LostFile): boolean => a.path === b.path && a.machine === b.machine
+
+/** Adds files to the offer. A file replaces an earlier version with the same machine and path. */
+export function offerLostFiles(newFiles: readonly LostFile[]): void {
+  if (newFiles.length > 0) setOffer([...newFiles, ...listOfferedExcept(newFiles)])
 }
 
-/** Adds files to the offer. A file replaces an earlier version with the same path. */
-export function offerLostFiles(newFiles: readonly LostFile[]): void {
-  if (newFiles.length === 0) return
-  const earlierFiles = useLostFiles
-    .getState()
-    .files.filter(({ path }) => newFiles.every((file) => file.path !== path))
-  const files = [...newFiles, ...earlierFiles]
-  useLostFiles.setState({ files })
-  const texts = currentAutosaveTexts()
-  const names = files.slice(0, MAX_NAMED_FILES).map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
-  const run = (): void =>
-    void restoreFiles(files).then(endOffer, (error: unknown) => notify(getErrorMessage(error)))
+const listOfferedExcept = (files: readonly LostFile[]): readonly LostFile[] =>
+  useLostFiles.getState().files.filter((offered) => !files.some((file) => isSameFile(file, offered)))
+
+function setOffer(files: readonly LostFile[]): void {
   hideNotice()
+  useLostFiles.setState({ files })
+  if (files.length === 0) return
+  const texts = currentAutosaveTexts()
+  const names = files
+    .slice(0, MAX_NAMED_FILES)
+    .map((file) => withMachine(file, file.path.slice(file.path.lastIndexOf('/') + 1)))
   hideNotice = showNotice(texts.lostFiles(names, files.length), {
     severity: 'info',
-    actions: [{ label: texts.restoreFiles, run }],
-    onClose: endOffer,
+    actions: [{ label: texts.restoreFiles, run: () => restoreFiles(files) }],
+    onClose: () => setOffer([]),
   })
 }
 
-const quotePaths = (files: readonly LostFile[]): string =>
-  files.map(({ path }) => (/^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`)).join(' ')
-
-/** Attaches the files to a command that lists them, because only commands change the history. */
+/** A file that can't be restored, for example because its node is down, stays on offer. */
 async function restoreFiles(files: readonly LostFile[]): Promise<void> {
-  for (let start = 0; start < files.length; start += FILES_PER_COMMAND) {
-    const batch = files.slice(start, start + FILES_PER_COMMAND)
-    const executables = batch.filter(({ isExecutable }) => isExecutable)
-    const chmod = executables.length === 0 ? '' : `chmod +x ${quotePaths(executables)}; `
-    const contents = Object.fromEntries(batch.map(({ path, text }) => [path, text]))
+  const restoredFiles: LostFile[] = []
+  for (const command of buildRestoreCommands(files)) {
     // A line that isn't typed leaves a hands-on step, but a typed one would go to a program that waits for input.
     const isTyped = getCurrentHandsOnStep() !== null && getPromptText() === DEFAULT_PROMPT
-    const line = `${chmod}ls ${quotePaths(batch)}`
     // The lesson's files are attached first, because the next command would overwrite the restored ones otherwise.
-    const { exitCode, stderr } = await runCommand(line, { ...getCommandFiles(), ...contents }, isTyped)
-    if (exitCode !== 0) throw new Error(stderr)
+    const attachments = { ...getCommandFiles(), ...command.attachments }
+    try {
+      const { exitCode, stderr } = await runCommand(command.line, attachments, isTyped)
+      if (exitCode === 0) restoredFiles.push(...command.files)
+      else notify(stderr)
+    } catch (error) {
+      notify(getErrorMessage(error))
+    }
   }
+  setOffer(listOfferedExcept(restoredFiles))
 }

@@ -52,7 +52,7 @@ let currentKey = `${SESSION_PREFIX}${Math.random().toString(36).slice(2)}`
 const isString = (value: unknown): value is string => typeof value === 'string'
 
 const isLostFile = (value: unknown): value is LostFile =>
-  isString(Object(value).path) && isString(Object(value).text)
+  isString(Object(value).path) && isString(Object(value).text) && isString(Object(value).machine ?? '')
 
 function readJson(key: unknown): unknown {
   try {
