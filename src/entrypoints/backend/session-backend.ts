@@ -404,6 +404,7 @@ export class SessionBackend {
     const hasSelectedStep = 'step' in target && lesson.selectMilestoneStep(target.step)
     if (!hasSelectedStep) lesson.leaveScript()
     player.onSeek(position)
+    if ('at' in position && position.isUndo === true) this.snapshots.trackUndo(session)
     return null
   }
 

@@ -6,6 +6,7 @@ import { LIMITS } from '../../session/input/limits.ts'
 import type { CallName } from '../../session/protocol/calls.ts'
 import { HISTORY_FILE_PREFIX } from '../../session/protocol/calls.ts'
 import type { LostFile, Snapshot } from '../../session/protocol/snapshot.ts'
+import type { Session } from '../../session/session.ts'
 import { serializeSession } from '../../session/share-links/write-link.ts'
 import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
@@ -20,19 +21,33 @@ export class Snapshotter {
   private last = { key: '', end: 0, nextDueMillis: 0 }
   private timelines: { readonly key: string; readonly text?: string | undefined } = { key: '' }
   private lostFiles: LostFile[] = []
+  /** The `positionKey` of the latest undo. An action there forks the branch, but loses no further files. */
+  private undoKey = ''
 
   /** Runs a call. If it leaves a branch of a lesson or an exercise, the next snapshot lists the files left behind. */
   trackFiles<T>({ session, lesson, practice }: OpenedSession, name: CallName, call: () => T): T {
     const { branch } = session
     const mayAdvance = !lesson.isOffScript && (name === 'next' || name === 'submitAttempt')
+    const followsUndo = this.undoKey === this.positionKey(session)
     const result = call()
     const { scriptBranch } = session.lesson
     const isLab = practice === null && scriptBranch === null
-    if (isLab || name === 'switchBranch' || session.branch.id === branch.id) return result
+    if (isLab || followsUndo || name === 'switchBranch' || session.branch.id === branch.id) return result
     // After a hands-on step, the lesson continues with its own version of the file that the learner had to edit.
     const hasAdvanced = mayAdvance && session.branch.id === scriptBranch
     this.lostFiles.push(...findLostFiles(branch, session.branch, !hasAdvanced))
     return result
+  }
+
+  /** Makes the next snapshot list the files that were written after the cursor. */
+  trackUndo(session: Session): void {
+    const { branch, cursor } = session
+    this.lostFiles.push(...findLostFiles(branch, branch.fork(branch.id, cursor, branch.label), true))
+    this.undoKey = this.positionKey(session)
+  }
+
+  private positionKey({ branch, cursor }: Session): string {
+    return `${this.sessionCount} ${branch.id} ${branch.commands.length} ${cursor}`
   }
 
   beginSession(): void {
@@ -57,7 +72,8 @@ export class Snapshotter {
     const revision = `${this.sessionCount} ${branch.id} ${commandCount}`
     const key = JSON.stringify([revision, lessonPosition, practice?.page, isPlaying, lesson.isAnimating])
     const isThrottled = (isPlaying || lesson.isAnimating) && nowMillis < this.last.nextDueMillis
-    if (key === this.last.key && (end === this.last.end || isThrottled)) return undefined
+    const isUpToDate = key === this.last.key && (end === this.last.end || isThrottled)
+    if (isUpToDate && this.lostFiles.length === 0) return undefined
     const text = this.serialize(openedSession, end)
     const interval = Math.max(MIN_INTERVAL_MILLIS, (text?.length ?? 0) / CHARACTERS_PER_MILLISECOND)
     this.last = { key, end, nextDueMillis: nowMillis + interval }

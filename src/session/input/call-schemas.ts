@@ -15,7 +15,12 @@ const noArgs = z.tuple([])
 /** A seek target. With `rest`, the seek continues to the end of the burst of writes that follows `at`. */
 const position = z.union(
   [
-    z.strictObject({ at: z.number(), rest: z.optional(z.boolean()), playsOn: z.optional(z.boolean()) }),
+    z.strictObject({
+      at: z.number(),
+      rest: z.optional(z.boolean()),
+      playsOn: z.optional(z.boolean()),
+      isUndo: z.optional(z.boolean()),
+    }),
     z.strictObject({ step: boundedString(64) }),
     z.strictObject({ seq: z.int() }),
     z.strictObject({ end: z.enum(['start', 'head']) }),

@@ -18,9 +18,10 @@ export type Direction = 1 | -1
 export type Position =
   /**
    * With `rest`, the cursor advances up to one second past `at`, until the writes in progress have finished.
-   * With `playsOn`, playback continues if it is running.
+   * With `playsOn`, playback continues if it is running. With `isUndo`, the page offers to restore the files
+   * that the learner wrote after `at`.
    */
-  | { readonly at: number; readonly rest?: boolean; readonly playsOn?: boolean }
+  | { readonly at: number; readonly rest?: boolean; readonly playsOn?: boolean; readonly isUndo?: boolean }
   | { readonly step: string }
   | { readonly seq: number }
   | { readonly end: 'start' | 'head' }

@@ -140,6 +140,25 @@ test('a file that is too large to restore does not block the others', async () =
   expect((await type('cat /tmp/small')).stdout).toBe('mine')
 })
 
+test('the undo button offers the later files at once, and not again with the next command', async () => {
+  await call('open', { scenario: 'exercise', exercise: OLD.exerciseFiles })
+  await call('seek', { at: 65_000_000 })
+  await type('echo early > early')
+  await call('seek', { at: 70_000_000 })
+  await type('echo late > late')
+  await call('seek', { at: 68_000_000 })
+  expect(listOffered()).toEqual([])
+  await call('seek', { at: 69_000_000, isUndo: true })
+  expect(listOffered()).toEqual(['/root/late'])
+  await acceptOffer()
+  expect((await type('cat early late')).stdout).toBe('early\nlate\n')
+  await call('seek', { at: 68_000_000, isUndo: true })
+  expect(listOffered()).toEqual(['/root/late'])
+  clearOffers()
+  await type('true')
+  expect(listOffered()).toEqual([])
+})
+
 /** Like new timings, another seed changes the digest and the generated names. */
 const changeSeed = (text: string): string =>
   text.startsWith('{')

@@ -34,7 +34,7 @@ export function CommandActions({ command }: { readonly command: CommandView }) {
           size="small"
           aria-label={texts.backTo(time)}
           title={texts.backTo(time)}
-          onClick={() => request('seek', { at: command.at - BEFORE_ACTION_MICROS })}
+          onClick={() => request('seek', { at: command.at - BEFORE_ACTION_MICROS, isUndo: true })}
         >
           <span aria-hidden="true">↶</span> {time}
         </Button>

@@ -70,7 +70,10 @@ export function LastChange({ at }: { readonly at: number }) {
           <Sentence text={translate(problem.why)} />
         </p>
       )}
-      <Button shape="lines" onClick={() => request('seek', { at: lastChange.at - BEFORE_ACTION_MICROS })}>
+      <Button
+        shape="lines"
+        onClick={() => request('seek', { at: lastChange.at - BEFORE_ACTION_MICROS, isUndo: true })}
+      >
         <span aria-hidden="true">↶</span> {texts.backTo(formatTime(lastChange.at))}
       </Button>
     </div>
