@@ -3,6 +3,7 @@
 
 import type { Node, Pod } from '../../../cluster/api/objects.ts'
 import { objectKey } from '../../../cluster/api/objects.ts'
+import { KUBELET_START_MICROS } from '../../../cluster/node/boot.ts'
 import type { ClusterIndex } from '../../../session/readers/diagnosis/cluster.ts'
 import { controllerOf, isPodTerminal, isReady, SECOND } from '../../../session/readers/diagnosis/cluster.ts'
 import { assert } from '../../../simulator/assert.ts'
@@ -45,8 +46,8 @@ export interface DisruptionResult {
 const INSTALL_MICROS = 20 * SECOND
 /** A replacement Pod is scheduled within this time. */
 const RESCHEDULE_MICROS = SECOND
-/** A restarted kubelet reports its status within this time, so the Node object is up to date. */
-const BOOT_MICROS = 5 * SECOND
+/** A node reports its status within this time after power-on, so the Node object is up to date. */
+const BOOT_MICROS = KUBELET_START_MICROS + 5 * SECOND
 
 /**
  * Powers off the nodes and triggers test requests to the affected Services, because the prober (the client
