@@ -106,7 +106,8 @@ prepare:
           type: NodePort
           selector: { app: web }
           ports: [{ port: 80, targetPort: 8080 }]
-  - wait: 36s
+  # The logs of `orders` are read during a back-off, because they are empty just after a restart.
+  - wait: 46s
   - requests: { service: default/web }
   - wait: 4s
 chapters:

@@ -397,7 +397,7 @@ chapters:
       en: This time, cut the power to a follower’s machine. Then send three writes.
       zh-CN: 这次切断一个 Follower 所在机器的电源，再连续写入三次。
     do:
-      # With this seed, etcd-2 is the old leader and receives the second write.
+      # With this seed, etcd-2 is the old leader and receives the first write.
       - fault: { fault: host-down, target: etcd-2 }
       - shell: for name in a b c; do kubectl create configmap $name; done
     milestones:

@@ -9,7 +9,8 @@ about:
 moment: none-left
 seed: 7
 topology: { controlPlanes: 3, etcd: 3, nodes: 3 }
-settle: 20s
+# After this time, the third Pod is scheduled to node-3, whose kubelet keeps its connection.
+settle: 36s
 view: architecture
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=2

@@ -8,7 +8,7 @@ about:
   zh-CN: >-
     小店只有一个 Pod，运行在三节点集群的某个节点上。现在，有人绊掉了这个节点的电源线。集群多久才会发现？小店多久才能重新开门？
 moment: record-lies
-seed: 6
+seed: 10
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 view: architecture

@@ -8,7 +8,7 @@ about:
     这家面包店的网站有两个容器：`writer` 生成网页，`web` 把网页提供给访客。它们运行在同一个 **Pod** 里。哪些资源是共用的？如果一个容器崩溃，会丢失什么？
 moment: same-address
 # With this seed the Pod is scheduled to node-1, which the last step highlights.
-seed: 6
+seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 view: pod

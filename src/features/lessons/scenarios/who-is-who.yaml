@@ -8,7 +8,7 @@ about:
   zh-CN: >-
     小店的三个 **Pod** 运行在一个**集群**里。这些 Pod 由谁创建，又由谁决定在哪个节点上运行？先认识集群的各个组件，再挨个停掉，看看有什么影响。
 moment: still-sells
-seed: 11
+seed: 9
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 view: architecture

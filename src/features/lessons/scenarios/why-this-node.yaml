@@ -8,7 +8,7 @@ about:
     集群有 3 个节点，每个节点 2 核 CPU。小店要运行 2 个副本，放在哪个节点由**调度器**决定。这一课来看看调度器是怎么选的。
 # With this seed, the shop is scheduled to node-1, which has the fast disk.
 moment: ninety-percent
-seed: 8
+seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 view: scores

@@ -149,7 +149,7 @@ function testEtcdMemberDown({ getRun }: LessonUnderTest): void {
   })
 
   test('one of three writes fails after the power failure, and none after the timeout', () => {
-    expect(findOutput(getRun(), 'every-third')).toMatch(/a created\n.*connection timed out\n.*c created/)
+    expect(findOutput(getRun(), 'every-third')).toMatch(/connection timed out\n.*b created\n.*c created/)
     expect(findOutput(getRun(), 'recovered').match(/created/g)).toHaveLength(3)
   })
 }
