@@ -1,6 +1,8 @@
 // Tests that signals reach container processes as they do on Linux. The bash and dash cases were verified
 // against the real shells.
+
 import { beforeAll, expect, test } from 'vitest'
+import { stubNotice } from '../../linux/shell/unknown-program.ts'
 import { Terminal } from '../terminal/testing/terminal.ts'
 
 const NGINX = 'nginx -g "daemon off;"'
@@ -34,7 +36,7 @@ const CASES: readonly (readonly [script: string, exitCode: number, log: string, 
   [`printf '#!/bin/sh\\nexec "$@"' >/e; chmod +x /e; /e redis-server`, 137, '', { image: 'redis' }],
   [`exec /docker-entrypoint.sh /usr/sbin/${NGINX}`, 0, '', nginx],
   ['exec httpd-foreground', 0, '', { image: 'httpd' }],
-  ['exec gunicorn app', 0, '', { image: 'example.com/app' }],
+  ['exec gunicorn app', 0, `${stubNotice('gunicorn')}\n`, { image: 'example.com/app' }],
   [NGINX, 137, '', nginx],
   [`echo up && ${NGINX}`, 0, 'up\n', bash],
   [`${NGINX} 2>&1`, 137, '', bash],

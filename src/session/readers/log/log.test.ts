@@ -36,8 +36,8 @@ const CASES: readonly LogCase[] = [
       'created',
       'started',
       'booted node-1',
-      'removed',
       'node-ready node-1',
+      'removed',
     ],
   ],
   [
@@ -246,17 +246,18 @@ async function openLab() {
   return { session: page.session, wait: (seconds: number) => page.wait(seconds) }
 }
 
-test('a large cluster logs only actions', async () => {
+test('the view of a large cluster lists only actions, while its complete log has all entries', async () => {
   const page = await openPage('lab', { nodes: MAX_NODE_CARDS + 1 })
   page.type('create deployment web --image=nginx:1.29')
   page.session.fault({ fault: 'host-down', target: 'node-1' })
   page.wait(5)
-  expect(log(page.session).map(({ kind }) => kind)).toEqual(['command', 'fault'])
+  expect(logView(page.session).lines.map(({ kind }) => kind)).toEqual(['command', 'fault'])
+  expect(log(page.session).map(({ kind }) => kind)).toContain('scheduled')
   expect(logView(page.session)).toMatchObject({ next: [], isComplete: true })
-  const entries = log(page.session)
+  const entries = log(page.session, false)
   page.wait(30)
   page.session.branchOffAt(page.session.cursor, '')
-  expect(log(page.session)).toEqual(entries)
+  expect(log(page.session, false)).toEqual(entries)
 })
 
 test('the log is the same after old events were dropped', async () => {

@@ -132,8 +132,8 @@ test('a node failure shows the heartbeat timeout, the taint, the eviction and a 
     rowLabels.findLast((label) => label.startsWith('filter, score: node-') && !label.endsWith(node)) ??
       'another node',
     `${node}: powered on`,
-    'Pod DELETED',
     `${node}: Ready=True`,
+    'Pod DELETED',
   ]
   const indexes = expectedLabels.map((label) => rowLabels.lastIndexOf(label))
   expect(indexes).not.toContain(-1)
