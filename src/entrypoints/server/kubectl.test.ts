@@ -77,9 +77,13 @@ async function send(
   }
   const options = { headers, tls: authorizationHeader === undefined ? tls : { ca: tls.ca } }
   if (url.includes('watch=true')) return void (await watch(server + expand(url), options)).close()
+  // `kubectl replace` sends the version that it has just read, which any change to the simulation can shift.
+  const currentBody = url.includes('kubectl-replace')
+    ? body.replace(/(?<="resourceVersion":")\d+/, '{version}')
+    : body
   const response = await sendRequest(server + expand(url), method, {
     ...options,
-    body: decodeBody(expand(body)),
+    body: decodeBody(expand(currentBody)),
   })
   expect(response.status, `${method} ${url}: ${response.text.slice(0, 500)}`).toBe(request.status)
   if (expectedError !== undefined)

@@ -135,7 +135,10 @@ test('a node failure shows the heartbeat timeout, the taint, the eviction and a 
     `${node}: Ready=True`,
     'Pod DELETED',
   ]
-  const indexes = expectedLabels.map((label) => rowLabels.lastIndexOf(label))
+  // A booting node is tainted again if the controller sees it report Ready=False.
+  const indexes = expectedLabels.map((label) =>
+    label === 'taint NoExecute' ? rowLabels.indexOf(label) : rowLabels.lastIndexOf(label),
+  )
   expect(indexes).not.toContain(-1)
   expect([...indexes].sort((a, b) => a - b)).toEqual(indexes)
   const power = view.rows.filter((row) => row.power !== null)
