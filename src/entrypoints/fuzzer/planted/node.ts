@@ -79,8 +79,8 @@ export const nodeBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${node}/proxy/kube-proxy.ts`,
-        find: 'if (rules.length === 0) state.disk.rules.delete(key)\n',
-        replace: 'if (rules.length === 0) continue\n',
+        find: 'state.disk.rules.delete(service)\n',
+        replace: 'continue\n',
       },
     ],
     checks: ['endpoints-agree'],
