@@ -434,9 +434,9 @@ chapters:
         title: { en: The old Pod is finally removed, zh-CN: 旧 Pod 终于被删除 }
         text:
           en: |-
-            The kubelet starts and lists the Pods assigned to its node. One is marked for deletion. The kubelet verifies that this Pod’s container has stopped, and then removes the Pod object (E). It also resumes its heartbeats and reports `Ready` (F).
+            The kubelet starts, resumes its heartbeats and reports `Ready` (E). One of the Pods assigned to its node is marked for deletion. The kubelet verifies that this Pod’s container has stopped, and then removes the Pod object (F).
           zh-CN: |-
-            kubelet 启动后查询分配给本节点的 Pod，发现其中一个已标记为待删除。确认容器已经停止后，kubelet 才从 API 中彻底删除这个 Pod 对象（E）。它还会恢复心跳，并上报 `Ready`（F）。
+            kubelet 启动后恢复心跳，并上报 `Ready`（E）。分配给本节点的 Pod 中，有一个已标记为待删除。确认容器已经停止后，kubelet 才从 API 中彻底删除这个 Pod 对象（F）。
         look: [walkthrough, nodes]
         subject: [node/node-1]
         hops:

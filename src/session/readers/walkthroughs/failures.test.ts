@@ -107,8 +107,8 @@ describe('a node’s failure', () => {
   })
 
   test.each([
-    ['toleration', 'boot list F G restart H', 'has kept its Pod'],
-    ['13.3', 'boot list F E G', 'Pods don’t move back'],
+    ['toleration', 'boot list E G restart H', 'has kept its Pod'],
+    ['13.3', 'boot list E F G', 'Pods don’t move back'],
   ])('powering on at step %s plays the rounds %s', (step, rounds, result) => {
     shop.rewind()
     shop.toggle('node-2')

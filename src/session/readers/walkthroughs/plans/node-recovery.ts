@@ -1,5 +1,5 @@
-// Plans the return of a worker node. Its kubelet removes an evicted Pod (round E) or restarts one that is still
-// bound to it, and reports the node as Ready (F). The node controller removes the taint (G), and a restarted Pod
+// Plans the return of a worker node. Its kubelet reports the node as Ready (round E), and removes an evicted Pod
+// (F) or restarts one that is still bound to it. The node controller removes the taint (G), and a restarted Pod
 // becomes an endpoint again (H). These rounds run concurrently, and only those that are needed are planned.
 
 import { seconds } from '../../../../simulator/micros.ts'
@@ -142,7 +142,7 @@ function planCleanup(
     at >= change.at && from === kubelet && message.request.method === 'DELETE'
   return [
     planRound(
-      'E',
+      'F',
       texts.cleanup(pod.name),
       { change: { object: pod, version }, writer: kubelet, isAttempt },
       context,
@@ -184,7 +184,7 @@ function planNodeRounds(node: TrackedObject, recovery: Recovery, context: Contex
   if (readiness !== null) {
     const isAttempt = ({ at, from }: Request): boolean => at >= change.at && from === kubelet
     rounds.push(
-      planRound('F', texts.ready(change.host), { change: readiness, writer: kubelet, isAttempt }, context),
+      planRound('E', texts.ready(change.host), { change: readiness, writer: kubelet, isAttempt }, context),
     )
   }
   const taintRemoval = findRepair(node, (value) => !hasEvictionTaint(value), recovery, context.now)
