@@ -17,9 +17,9 @@ test('a fleet shows a summary and supports selection', async ({ page, open }) =>
     const expectSummary = async ({ diagram, texts }: VitrinePage): Promise<void> => {
       await expect(diagram).toContainText(texts.diagram.fleetNodes(100))
       await expect(diagram).toContainText(texts.diagram.fleetPods(200, 200))
-      // Each node has five watches. The 62 nodes whose Pods have received a request also watch
+      // Each node has five watches. The 63 nodes whose Pods have received a request also watch
       // NetworkPolicies.
-      await expect(diagram).toContainText(texts.diagram.watches(562))
+      await expect(diagram).toContainText(texts.diagram.watches(563))
     }
     await expectSummary(vitrine)
     const chinese = await vitrine.switchLanguage()
