@@ -53,11 +53,11 @@ test('the Pod creation lesson runs all 13 steps and traces the last one back to 
     const client = { name: texts.inspector.client }
     await vitrine.clickDiagramItem('kube-apiserver-1')
     await expect(watches.getByRole('columnheader', client)).toBeVisible()
-    await expect(watches.getByRole('row').filter({ hasText: 'kube-scheduler-1' })).toHaveCount(9)
+    await expect(watches.getByRole('row').filter({ hasText: 'kube-scheduler-1' })).toHaveCount(10)
     await vitrine.clickDiagramItem('kube-scheduler-1')
     await expect(column.getByRole('heading', { name: 'kube-scheduler-1' })).toBeVisible()
     await expect(watches.getByRole('columnheader', client)).toHaveCount(0)
-    await expect(watches.getByRole('row').filter({ hasText: 'kube-apiserver-1' })).toHaveCount(9)
+    await expect(watches.getByRole('row').filter({ hasText: 'kube-apiserver-1' })).toHaveCount(10)
     await column.getByRole('button', { name: texts.app.backToLesson }).click()
     await expect(vitrine.continueButton).toBeVisible()
   })
