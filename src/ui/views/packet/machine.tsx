@@ -16,6 +16,9 @@ const MIN_ADDRESS_WIDTH = 6
 /** The width of a Pod's icon and the card's padding, in em. */
 const ICON_WIDTH = 2
 
+/** A narrow machine has no space for `control-plane-1`. */
+const abbreviateName = (name: string): string => name.replace(/^control-plane-/, 'cp-')
+
 export const PencilIcon = () => (
   <svg className="packet-pencil" viewBox="0 0 16 16" aria-hidden="true">
     <path d="M1.5 4.5 4.5 1.5 13 10 14.5 14.5 10 13ZM3.5 6.5 6.5 3.5" />
@@ -67,7 +70,7 @@ export function Machine({ layout, hop: { location, packet }, hasArrived, writers
       <NodeShape appearance={machine.isUp ? 'up' : 'dark'} className="packet-node" style={boxToStyle(box)}>
         <NodePlate>
           <NodeTitle
-            name={machine.name}
+            name={isWide ? machine.name : abbreviateName(machine.name)}
             status={!machine.isUp ? texts.poweredOff : isWide ? machine.podCIDR : undefined}
             isHealthy={machine.isUp}
           />
