@@ -63,10 +63,7 @@ export function useCaptionText(): CaptionText {
       : { heading: texts.hostsOff(hostsOff), detail: texts.noWalkthrough }
   return {
     key: caption.key,
-    stepLabel:
-      caption.outcome === undefined
-        ? caption.stepLabel && translate(caption.stepLabel)
-        : texts.outcomes[caption.outcome],
+    stepLabel: caption.stepLabel && translate(caption.stepLabel),
     heading: translate(caption.heading),
     detail: translate(caption.detail),
     note: caption.note && translate(caption.note),

@@ -8,14 +8,6 @@ const en = {
   next: 'Next',
   playback: { pause: 'Pause', play: 'Play', replay: 'Replay' },
   allSteps: 'All steps',
-  outcomes: {
-    done: 'Done',
-    running: 'Still running',
-    blocked: 'Blocked',
-    rejected: 'Rejected',
-    failed: 'Failed',
-    unchanged: 'No write',
-  },
   rewoundTo: (time: string) => `back to ${time}`,
   stepZero: {
     heading: 'Components list, then watch',
@@ -42,14 +34,6 @@ const zhCN: Texts<typeof en> = {
   next: '下一步',
   playback: { pause: '暂停', play: '播放', replay: '重播' },
   allSteps: '全部步骤',
-  outcomes: {
-    done: '已完成',
-    running: '仍在进行',
-    blocked: '受阻',
-    rejected: '被拒绝',
-    failed: '失败',
-    unchanged: '没有写入',
-  },
   rewoundTo: (time) => `回到 ${time}`,
   stepZero: {
     heading: '各组件先 list，再 watch',
