@@ -120,6 +120,10 @@ test('switching the language updates the whole page and persists', async ({ page
   await vitrine.chooseHeaderMenuItem('中文')
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   await expectChinese(vitrine, 'after the switch')
+  // The page was opened with `lang=en`.
+  await page.reload()
+  await page.evaluate(() => window.vitrine!.ready)
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   await page.goto('./')
   await page.evaluate(() => window.vitrine!.ready)
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')

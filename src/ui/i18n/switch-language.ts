@@ -13,12 +13,23 @@ let requestedLanguage: Language | null = null
 const loadAll = (language: Language): Promise<unknown> =>
   Promise.all([loadTexts(language), loadLazyTexts(language)])
 
+/** The URL's `lang` parameter overrides the settings, so a reload would otherwise undo the switch. */
+function updateUrlLanguage(language: Language): void {
+  const { search, hash } = window.location
+  // `URLSearchParams` would encode a walkthrough link's commands again, which makes them harder to read.
+  const query = search.replace(/([?&]lang=)[^&]*/, `$1${language}`)
+  if (query !== search) window.history.replaceState(window.history.state, '', query + hash)
+}
+
 export function switchLanguage(language: Language): void {
   requestedLanguage = language
   loadAll(language).then(
     () => {
       // The user may have selected another language in the meantime. The last choice wins.
-      if (requestedLanguage === language) changeSettings({ language })
+      if (requestedLanguage !== language) return
+      // Links are built from the URL when the page renders in the new language.
+      updateUrlLanguage(language)
+      changeSettings({ language })
     },
     (error: unknown) => notify(getErrorMessage(error)),
   )
