@@ -304,6 +304,20 @@ test('closing a lab with work asks for confirmation, but following a link does n
   expect(dialogs).toEqual(['beforeunload'])
 })
 
+test('closing the start page asks for confirmation only if typed work could not be saved', async ({
+  context,
+}) => {
+  for (const isBlocked of [false, true]) {
+    const page = await context.newPage()
+    const dialogs = recordDialogs(page)
+    if (isBlocked) await page.addInitScript(blockStorage)
+    await waitForPageLoad(page, () => page.goto('./?lang=en'))
+    await typeRunPod(page)
+    await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })])
+    expect(dialogs).toEqual(isBlocked ? ['beforeunload'] : [])
+  }
+})
+
 test('reloading with pasted YAML asks for confirmation', async ({ context }) => {
   const page = await context.newPage()
   const dialogs = recordDialogs(page)

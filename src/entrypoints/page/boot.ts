@@ -146,8 +146,8 @@ async function showCluster(urlParams: PageUrlParams, connection: BackendConnecti
 }
 
 function autosaveChanges(): Promise<void> {
-  const revision = useSnapshot.getState().snapshot?.revision
-  return loadAutosave().then(({ startAutosave }) => startAutosave(revision), reportFailure)
+  const initialRevision = useSnapshot.getState().snapshot?.revision
+  return loadAutosave().then(({ startAutosave }) => startAutosave({ initialRevision }), reportFailure)
 }
 
 /** Loads the page together with the view of its first frame, so that both appear at once. */
@@ -241,7 +241,9 @@ async function showStartPage(
   // The page receives a session when the user accepts the offer to restore one.
   const opened =
     getPassedSession() === undefined ? openStartCluster(startLink) : restoreStartCluster(startLink)
-  const stopAutosave = embed ? null : saveStartPage(opened)
+  const autosave = autosaveStartPage(opened)
+  // The start page works without it, and reports a cluster that failed to open below.
+  autosave.catch(() => {})
   const showLink = async (): Promise<void> => {
     await Promise.all([
       titles,
@@ -260,10 +262,7 @@ async function showStartPage(
     initialize() {
       window.removeEventListener('hashchange', reloadForLink)
       window.addEventListener('popstate', openPastedLink)
-      Promise.all([loadAutosave(), stopAutosave]).then(([{ startAutosave }, stop]) => {
-        stop?.()
-        startAutosave()
-      }, reportFailure)
+      autosave.then(({ noteLabOpened }) => noteLabOpened(), reportFailure)
     },
   })
   return StartPage
@@ -284,12 +283,12 @@ async function restoreStartCluster(link: PageUrlParams['startLink']): Promise<vo
   returnToQuestions()
 }
 
-/** Resolves with a function that stops the saving, or with nothing after a failure that is reported elsewhere. */
-const saveStartPage = (opened: Promise<void>): Promise<(() => void) | undefined> =>
-  opened
-    .then(loadAutosave)
-    .then(({ startStartPageAutosave }) => startStartPageAutosave())
-    .catch(() => undefined)
+async function autosaveStartPage(opened: Promise<void>): ReturnType<typeof loadAutosave> {
+  await opened
+  const autosave = await loadAutosave()
+  autosave.startAutosave({ onStartPage: true })
+  return autosave
+}
 
 /** The start page can't show a session, so it reloads when a shared link's fragment is added to the URL. */
 const reloadForLink = (): void => reloadWith(null)

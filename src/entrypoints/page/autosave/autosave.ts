@@ -41,10 +41,26 @@ let wasRestored = false
 let hasUnsavedWork = false
 let lastSavedSnapshot: Snapshot | null = null
 
+interface AutosaveOptions {
+  /** The snapshot revision right after the URL was opened, used to detect changes. */
+  readonly initialRevision?: string | undefined
+  /**
+   * The start page always opens as its URL describes it, so it offers a saved session instead of restoring it.
+   * Only typed commands count as work there.
+   */
+  readonly onStartPage?: boolean
+}
+
+let options: AutosaveOptions = {}
+
 /** An exam saves its own progress, and an embedded page always starts from its URL. */
 const usesStorage = (): boolean => !isExamTask && !useMode.getState().embed
 
 const isStartPage = (): boolean => isStartPageUrl(parsePageUrl(window.location.search, window.location.hash))
+
+/** The start page and a lesson draft also run a session of the kind `lab`. */
+const isLab = (): boolean =>
+  useSnapshot.getState().snapshot?.kind === 'lab' && useMode.getState().draft === null && !options.onStartPage
 
 function replaceFragment(fragment: string): string {
   const url = new URL(window.location.href)
@@ -69,15 +85,15 @@ function takeSavedSession(): SavedSession | null {
 
 /** If the worker rejects the other timelines, opens the current one alone and says so. */
 async function openSavedSession({ text, timelines }: SavedSession, exercise: OpenOptions['exercise']) {
-  const options: OpenOptions =
+  const openOptions: OpenOptions =
     exercise === undefined
       ? { ...(isStartPage() ? START_CLUSTER : { scenario: 'file' }), history: text }
       : { scenario: 'exercise', exercise, shared: text }
   try {
-    return await call('open', { ...options, timelines })
+    return await call('open', { ...openOptions, timelines })
   } catch (error) {
     if (timelines === undefined || useView.getState().disconnectReason !== null) throw error
-    const result = await call('open', options)
+    const result = await call('open', openOptions)
     notify(currentAutosaveTexts().damagedTimelines)
     return result
   }
@@ -125,23 +141,24 @@ async function announceRestored(message: string): Promise<void> {
 }
 
 /**
- * True while the worker runs something other than the learner's session, or while the page is about to reload.
- * Also true on the start page, which `startStartPageAutosave` saves instead.
+ * True while the worker runs something other than the learner's session, while the page is about to reload, and
+ * while the URL is ahead of the page on the way between the start page and the Lab.
  */
 function isSuspended(): boolean {
   const { experiment, report, review, draft, dropScreen } = useMode.getState()
   const showsOtherContent = experiment || report || review || draft !== null || dropScreen
   const isAboutToReload = getPassedSession() !== undefined
-  return showsOtherContent || isAboutToReload || isStartPage()
+  return showsOtherContent || isAboutToReload || isStartPage() !== (options.onStartPage ?? false)
 }
 
 /**
  * True if the session is worth saving, because the URL and the course progress alone would not restore it.
  */
-function hasWork({ kind, revision, timelines }: Snapshot, initialRevision: string | undefined): boolean {
+function hasWork({ kind, revision, timelines }: Snapshot): boolean {
+  if (options.onStartPage) return useHasRunCommand.getState()
   if (kind === 'exercise' || Object.keys(useFiles.getState().userFiles).length > 0) return true
   if (kind === 'lesson') return useHasRunCommand.getState()
-  return timelines !== undefined || wasRestored || revision !== initialRevision
+  return timelines !== undefined || wasRestored || revision !== options.initialRevision
 }
 
 const toSavedSession = (snapshot: Snapshot, text: string, isUnchanged: boolean): SavedSession => ({
@@ -158,7 +175,7 @@ const toSavedSession = (snapshot: Snapshot, text: string, isUnchanged: boolean):
   attempt: useAttempt.getState(),
 })
 
-function save(initialRevision: string | undefined): void {
+function save(): void {
   const { snapshot } = useSnapshot.getState()
   if (snapshot === null || isSuspended()) return
   if (snapshot.text === null) {
@@ -169,74 +186,58 @@ function save(initialRevision: string | undefined): void {
   const previous = lastSavedSnapshot ?? snapshot
   lastSavedSnapshot = snapshot
   const isNewSession = previous.sessionNumber !== snapshot.sessionNumber
+  // The start page resets its cluster without a page load.
+  if (isNewSession && options.onStartPage) useHasRunCommand.setState(false)
   const isReplacement = isNewSession && !hasSameCommands(previous.text ?? '', snapshot.text)
   const hasNewAction = !isNewSession && previous.revision !== snapshot.revision
   const wasUnchanged = latestSession?.isUnchanged ?? true
   latestSession = toSavedSession(snapshot, snapshot.text, isReplacement || (wasUnchanged && !hasNewAction))
   hasUnsavedWork = false
   if (!usesStorage()) return
-  const isWorthSaving = hasWork(snapshot, initialRevision)
+  const isWorthSaving = hasWork(snapshot)
   trackWork(isWorthSaving ? latestSession : null, isReplacement)
-  if (isWorthSaving) hasUnsavedWork = !saveSession(latestSession, snapshot.kind === 'lab')
+  if (isWorthSaving) hasUnsavedWork = !saveSession(latestSession, isLab())
   else forgetSession()
 }
 
 /** Returns the saved session that this page load has replaced, if any. */
 function findReplacedSession(): SavedSession | null {
   if (initialFragment !== '') return peekSessionIgnoringFragment() ?? loadLastLab()
-  const isLab = useSnapshot.getState().snapshot?.kind === 'lab' && useMode.getState().draft === null
-  return peekSession() ?? (isLab ? loadLastLab() : null)
+  return peekSession() ?? (isLab() ? loadLastLab() : null)
 }
 
-/**
- * Saves the session now and after every change.
- * @param initialRevision the snapshot revision right after the URL was opened, used to detect changes
- */
-export function startAutosave(initialRevision?: string): void {
-  const saveNow = (): void => save(initialRevision)
+/** Saves the session for the page's URL, and offers to restore the one that was saved there before. */
+function saveFirstSnapshot(): void {
+  if (usesStorage() && !wasRestored) {
+    // A session that has just failed to restore would fail again.
+    if (latestSession === null) keepReplacedSession(findReplacedSession())
+    forgetSession()
+  }
+  save()
+}
+
+/** Saves the session now and after every change. */
+export function startAutosave(autosaveOptions: AutosaveOptions = {}): void {
+  options = autosaveOptions
   if (usesStorage()) {
     if (removeDamagedSessions()) notify(currentAutosaveTexts().damagedSession)
     // An offer to restore a session outlives a reload.
     if (isRevisit()) offerReplacedSession()
-    if (!wasRestored) {
-      // A session that has just failed to restore would fail again.
-      if (latestSession === null) keepReplacedSession(findReplacedSession())
-      forgetSession()
-    }
   }
-  saveNow()
+  saveFirstSnapshot()
   useSnapshot.subscribe(({ snapshot }) => offerLostFiles(snapshot?.lostFiles ?? []))
-  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt, useMode]) store.subscribe(saveNow)
+  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt, useMode]) store.subscribe(save)
   // The URL may have changed since the last snapshot.
-  window.addEventListener('pagehide', saveNow)
-  confirmBeforeLosingWork(initialRevision)
+  window.addEventListener('pagehide', save)
+  confirmBeforeLosingWork()
 }
 
-/**
- * Saves the start page's session once the user has typed a command there. That page always opens as its URL
- * describes it, so it offers the saved session instead of restoring it.
- * @returns a function to call before `startAutosave`, if the Lab replaces the start page
- */
-export function startStartPageAutosave(): () => void {
-  if (isRevisit()) offerReplacedSession()
-  if (!wasRestored) keepReplacedSession(peekSession())
-  forgetSession()
-  const saveNow = ({ snapshot } = useSnapshot.getState(), previous = { snapshot }): void => {
-    if (snapshot?.text == null || getPassedSession() !== undefined) return
-    const isReplacement = snapshot.sessionNumber !== (previous.snapshot ?? snapshot).sessionNumber
-    if (isReplacement) useHasRunCommand.setState(false)
-    latestSession = useHasRunCommand.getState() ? toSavedSession(snapshot, snapshot.text, false) : null
-    trackWork(latestSession, isReplacement)
-    if (latestSession === null) forgetSession()
-    else saveSession(latestSession, false)
-  }
-  saveNow()
-  const unsubscribe = useSnapshot.subscribe(saveNow)
-  return () => {
-    unsubscribe()
-    wasRestored = false
-    latestSession = null
-  }
+/** Call this when the Lab has replaced the start page without a page load. */
+export function noteLabOpened(): void {
+  options = {}
+  wasRestored = false
+  latestSession = null
+  saveFirstSnapshot()
 }
 
 /** Source files are never stored, because they may contain secrets. */
@@ -246,11 +247,14 @@ function hasUnappliedSources(): boolean {
   return Object.values(useUserFiles.getState().pendingFiles?.files ?? {}).some((content) => content !== '')
 }
 
-/** True if closing the tab would discard work. Lessons don't count, because course progress outlives the tab. */
-function hasWorkInTab(initialRevision: string | undefined): boolean {
+/**
+ * True if closing the tab would discard work. Lessons don't count, because course progress outlives the tab. Nor
+ * does the start page, where a visitor who has tried a command should be able to leave without a question.
+ */
+function hasWorkInTab(): boolean {
   const { snapshot } = useSnapshot.getState()
   if (snapshot === null || !usesStorage() || isSuspended()) return false
-  if (snapshot.kind === 'lab') return hasWork(snapshot, initialRevision)
+  if (isLab()) return hasWork(snapshot)
   return snapshot.kind === 'exercise' && useHasRunCommand.getState()
 }
 
@@ -258,7 +262,7 @@ function hasWorkInTab(initialRevision: string | undefined): boolean {
  * `beforeunload` doesn't distinguish closing the tab from the browser's reload button, so both ask for confirmation.
  * The page's own links keep the tab's storage, and are exempt in browsers with the Navigation API.
  */
-function confirmBeforeLosingWork(initialRevision: string | undefined): void {
+function confirmBeforeLosingWork(): void {
   let staysInTab = false
   const navigation: EventTarget | undefined = Reflect.get(window, 'navigation')
   navigation?.addEventListener('navigate', (event) => {
@@ -269,7 +273,7 @@ function confirmBeforeLosingWork(initialRevision: string | undefined): void {
     staysInTab = false
   })
   window.addEventListener('beforeunload', (event) => {
-    const isAtRisk = hasUnsavedWork || hasUnappliedSources() || (!staysInTab && hasWorkInTab(initialRevision))
+    const isAtRisk = hasUnsavedWork || hasUnappliedSources() || (!staysInTab && hasWorkInTab())
     staysInTab = false
     if (isAtRisk && getPassedSession() === undefined) event.preventDefault()
   })
