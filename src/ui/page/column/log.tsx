@@ -2,11 +2,9 @@
 
 import './log.css'
 import { AnimatePresence } from 'framer-motion'
-import * as m from 'framer-motion/m'
 import { useState } from 'react'
 import type { LogLine } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
-import { FADE_PROPS } from '../../design/motion.tsx'
 import { scrollIntoViewRef } from '../../design/scroll-into-view.ts'
 import { Sentence, stripBackticks } from '../../design/sentence.tsx'
 import { useClockFormatter } from '../../design/time-formatters.ts'
@@ -19,11 +17,9 @@ import { useView } from '../../store/view.ts'
 import { ExplainButton, useCanExplain } from '../panels/kubectl/explain-button.tsx'
 import { ActorChip } from './actor-chip.tsx'
 import { replayWithout } from './comparison.tsx'
+import { FadingItem } from './fading-item.tsx'
 import type { LogRow } from './log-rows.ts'
 import { arrangeRows, collapseLog, lineKey } from './log-rows.ts'
-
-/** Rows have no exit animation, because it would briefly make the log too long. */
-const { exit: _, ...FADE_IN_PROPS } = FADE_PROPS
 
 export function LogPanel({
   lines,
@@ -62,16 +58,21 @@ export function LogPanel({
       </header>
       <div ref={preserveScrollPosition} className="log-scroll">
         <ol>
+          {/* Rows don't fade out, because that would briefly make the log too long. */}
           <AnimatePresence initial={false}>
             {visibleRows.map((row) => (
-              <m.li key={lineKey(row.line)} data-starts-unrelated={row.startsUnrelated} {...FADE_IN_PROPS}>
+              <FadingItem
+                key={lineKey(row.line)}
+                data-starts-unrelated={row.startsUnrelated}
+                fadesOut={false}
+              >
                 <Row
                   row={row}
                   isWhyPinned={row.line === lastExplainedLine}
                   isNewest={row.line === lines.at(-1)}
                   onExpand={() => setExpandedSeqs(new Set([...expandedSeqs, row.line.seq]))}
                 />
-              </m.li>
+              </FadingItem>
             ))}
           </AnimatePresence>
         </ol>

@@ -2,11 +2,9 @@
 // the forecast is empty, it offers a fix or a suggestion.
 
 import './next-panel.css'
-import * as m from 'framer-motion/m'
 import type { Fix, LogLine, LogView, Problem, Suggestion } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { formatClockTime } from '../../design/format-time.ts'
-import { FADE_PROPS } from '../../design/motion.tsx'
 import { Sentence } from '../../design/sentence.tsx'
 import { useClockFormatter } from '../../design/time-formatters.ts'
 import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
@@ -16,6 +14,7 @@ import { useView } from '../../store/view.ts'
 import { ActorChip } from './actor-chip.tsx'
 import { useNextActionAt } from './backend-queries.ts'
 import { performAction } from './cluster-actions.ts'
+import { FadingItem } from './fading-item.tsx'
 import { useFixIcon } from './fix-button.tsx'
 import type { IconName } from './icon.tsx'
 import { Icon } from './icon.tsx'
@@ -74,14 +73,14 @@ function ForecastLine({ line, now }: { readonly line: LogLine; readonly now: num
   const translate = useTranslate()
   const seconds = Math.max(1, Math.round((line.at - now) / 1_000_000))
   return (
-    <m.li {...FADE_PROPS}>
+    <FadingItem>
       <time>
         {seconds < 60 ? texts.inSeconds(seconds) : texts.inTime(formatClockTime(seconds * 1_000_000, 0))}
       </time>
       <span>
         <ActorChip line={line} /> <Sentence text={translate(line.text)} />
       </span>
-    </m.li>
+    </FadingItem>
   )
 }
 

@@ -4,11 +4,10 @@
 import './column.css'
 import './now-panel.css'
 import { AnimatePresence } from 'framer-motion'
-import * as m from 'framer-motion/m'
 import { useState } from 'react'
 import type { Problem, Transition } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
-import { FADE_PROPS, MotionProvider } from '../../design/motion.tsx'
+import { MotionProvider } from '../../design/motion.tsx'
 import { stripBackticks } from '../../design/sentence.tsx'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
 import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
@@ -19,6 +18,7 @@ import { useUserApplication } from '../../store/user-files.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { performAction } from './cluster-actions.ts'
+import { FadingItem } from './fading-item.tsx'
 import { Icon } from './icon.tsx'
 import { ProblemTree } from './problem-tree.tsx'
 import { findRootCauses, getProblemKey, layOutTrees } from './tree-layout.ts'
@@ -112,9 +112,9 @@ function ProblemTrees({ problems }: { readonly problems: readonly Problem[] }) {
       <ul className="now-trees">
         <AnimatePresence>
           {layOutTrees(problems, expandedKeys).map((tree) => (
-            <m.li key={getProblemKey(tree.problem)} {...FADE_PROPS}>
+            <FadingItem key={getProblemKey(tree.problem)}>
               <ProblemTree tree={tree} onToggle={() => toggle(getProblemKey(tree.problem))} />
-            </m.li>
+            </FadingItem>
           ))}
         </AnimatePresence>
       </ul>

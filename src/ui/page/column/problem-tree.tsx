@@ -1,15 +1,14 @@
 // Renders one symptom and its causes, down to the numbered root causes.
 
 import { AnimatePresence } from 'framer-motion'
-import * as m from 'framer-motion/m'
 import type { Problem, ProblemNote } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
-import { FADE_PROPS } from '../../design/motion.tsx'
 import { Sentence } from '../../design/sentence.tsx'
 import { CauseFigure } from '../../drawing/cause/deferred-figure.ts'
 import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { useDiagnosis } from '../../store/diagnosis.ts'
 import { useView } from '../../store/view.ts'
+import { FadingItem } from './fading-item.tsx'
 import { FixButtons } from './fix-button.tsx'
 import { Icon } from './icon.tsx'
 import { ProblemLine } from './problem-line.tsx'
@@ -81,7 +80,7 @@ function Causes({
           const { problem } = child
           const sentence = translate(problem.text)
           return (
-            <m.li key={getProblemKey(problem)} {...FADE_PROPS}>
+            <FadingItem key={getProblemKey(problem)}>
               {isRootCause(problem) ? (
                 <RootCause root={problem} />
               ) : (
@@ -94,18 +93,18 @@ function Causes({
                 </ProblemLine>
               )}
               <Causes node={child} />
-            </m.li>
+            </FadingItem>
           )
         })}
         {node.children.length === 0 || node.citedRoots.length === 0 ? null : (
-          <m.li key="cited" {...FADE_PROPS}>
+          <FadingItem key="cited">
             <RootReferences prefix={texts.alsoBecauseOf} node={node} />
-          </m.li>
+          </FadingItem>
         )}
         {node.notes.map((note) => (
-          <m.li key={`${note.kind} ${note.look}`} {...FADE_PROPS}>
+          <FadingItem key={`${note.kind} ${note.look}`}>
             <Note note={note} problem={node.problem} />
-          </m.li>
+          </FadingItem>
         ))}
       </AnimatePresence>
     </ul>
