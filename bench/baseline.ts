@@ -6,6 +6,9 @@ import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path'
 import { isInstalled, root } from '../scripts/run/install.mjs'
 
+/** The revision that `npm run perf` compares with. The default is version 0.7.0. */
+export const BASELINE = process.env.VITRINE_BASELINE ?? 'fd9add2f3'
+
 const git = (...args: readonly string[]): string =>
   execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim()
 

@@ -2,13 +2,10 @@
 // ratios, because the times themselves depend on the machine. `VITRINE_BASELINE` selects another revision.
 
 import { expect, test } from '@playwright/test'
-import { buildCommit } from '../bench/baseline.ts'
+import { BASELINE, buildCommit } from '../bench/baseline.ts'
 import { LINKS } from '../bench/loading/throttled-host.ts'
 import { timeVisits } from '../bench/loading/time-visits.ts'
 import { VISITS } from '../bench/loading/visits.ts'
-
-/** The default is version 0.7.0. */
-const BASELINE = process.env.VITRINE_BASELINE ?? 'fd9add2f3'
 
 /** Local times depend on the CPU, so they vary more than those on the slow link, which depend on the bytes. */
 const LIMITS = [

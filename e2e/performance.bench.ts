@@ -1,6 +1,9 @@
 // Benchmarks the page's frame rate during playback and its seek latency in long sessions. `npm run perf` runs
 // this file and `loading.bench.ts`. Measurements are printed and attached to the test result.
 
+import type { Browser, Page } from '@playwright/test'
+import { BASELINE, buildCommit } from '../bench/baseline.ts'
+import { LINKS, serveOverLink } from '../bench/loading/throttled-host.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 
@@ -18,6 +21,39 @@ function report(label: string, metrics: Readonly<Record<string, number>>): void 
     .join(', ')
   test.info().annotations.push({ type: label, description: text })
   console.log(`      ${label}: ${text}`)
+}
+
+const MAX_BASELINE_RATIO = 1.15
+
+/**
+ * Expects a duration to meet its goal. A slow machine misses the goal with any build, so a duration that is at most
+ * `MAX_BASELINE_RATIO` times the baseline's also passes.
+ * @param measure opens a relative URL in a blank page, and returns the duration in milliseconds
+ */
+async function expectGoalOrBaseline(
+  { browser, page }: { readonly browser: Browser; readonly page: Page },
+  goalMillis: number,
+  measure: (page: Page) => Promise<number>,
+): Promise<void> {
+  const millis = await measure(page)
+  if (millis <= goalMillis) return
+  await page.goto('about:blank')
+  // The baseline may have to be installed and built.
+  test.setTimeout(900_000)
+  const host = await serveOverLink(buildCommit(BASELINE), LINKS.local)
+  const baselinePage = await browser.newPage({ baseURL: host.url })
+  try {
+    const baselineMillis = await measure(baselinePage)
+    report('goal missed', {
+      'goal, ms': goalMillis,
+      'this build, ms': millis,
+      'baseline, ms': baselineMillis,
+    })
+    expect(millis / baselineMillis).toBeLessThanOrEqual(MAX_BASELINE_RATIO)
+  } finally {
+    await baselinePage.close()
+    host.close()
+  }
 }
 
 /** Presses Continue and returns the animation's frame durations in milliseconds. */
@@ -135,27 +171,36 @@ const timeSeeks = ({ page }: VitrinePage, from: number, to: number, count: numbe
 
 const TEN_MINUTES_MICROS = 600_000_000
 
-for (const scenario of ['pod-creation', 'node-down'])
-  test(`a seek to anywhere in ten minutes of ${scenario} takes less than 100 ms`, async ({ open }) => {
-    const vitrine = await open({ query: { scenario } })
-    const { now } = await vitrine.state()
-    const lastStep = { 'pod-creation': '13.3', 'node-down': 'elsewhere' }[scenario] ?? ''
-    await vitrine.page.evaluate((step) => window.vitrine!.seek(step), lastStep)
-    const end = now + TEN_MINUTES_MICROS
-    await vitrine.page.evaluate((at) => window.vitrine!.seek(at), end)
-    for (let attempt = 1; ; attempt++) {
-      const durations = await timeSeeks(vitrine, now, end, 150)
-      const p95 = quantile(durations, 0.95)
-      report(`seek ${attempt}`, {
-        'median ms': quantile(durations, 0.5),
-        '95th percentile ms': p95,
-        'longest ms': Math.max(...durations),
-      })
-      if (attempt < 3 && p95 >= 100) continue
-      expect(p95).toBeLessThan(100)
-      return
-    }
-  })
+const SEEK_GOAL_MILLIS = 100
+
+for (const [scenario, lastStep] of [
+  ['pod-creation', '13.3'],
+  ['node-down', 'elsewhere'],
+] as const)
+  test(`a seek to anywhere in ten minutes of ${scenario} takes 100 ms at most, or keeps up with the baseline`, ({
+    open,
+    browser,
+    page: testPage,
+  }) =>
+    expectGoalOrBaseline({ browser, page: testPage }, SEEK_GOAL_MILLIS, async (page) => {
+      const vitrine = await open({ query: { scenario }, page })
+      const { now } = await vitrine.state()
+      await page.evaluate((step) => window.vitrine!.seek(step), lastStep)
+      const end = now + TEN_MINUTES_MICROS
+      await page.evaluate((at) => window.vitrine!.seek(at), end)
+      let bestP95 = Number.POSITIVE_INFINITY
+      for (let attempt = 1; attempt <= 3 && bestP95 > SEEK_GOAL_MILLIS; attempt++) {
+        const durations = await timeSeeks(vitrine, now, end, 150)
+        const p95 = quantile(durations, 0.95)
+        report(`seek ${attempt}`, {
+          'median ms': quantile(durations, 0.5),
+          '95th percentile ms': p95,
+          'longest ms': Math.max(...durations),
+        })
+        bestP95 = Math.min(bestP95, p95)
+      }
+      return bestP95
+    }))
 
 test('memory does not grow with the number of seeks', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
@@ -292,12 +337,9 @@ test('in the lab, kubectl get pods responds within 200 ms in every playback mode
   expect(Math.max(realTimeMillis, replayMillis, slowMotionMillis)).toBeLessThan(200)
 })
 
-test('the Application view keeps 50 frames a second with 64 workloads in a rollout', async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const objects = Array.from({ length: 64 }, (_, index) => {
+/** Returns a manifest in which each Deployment calls the Service of the next one. */
+function buildServiceChain(length: number): string {
+  const objects = Array.from({ length }, (_, index) => {
     const labels = { app: `service-${index}` }
     const metadata = { name: labels.app }
     const env = [{ name: 'NEXT_HOST', value: `service-${index + 1}` }]
@@ -315,28 +357,38 @@ test('the Application view keeps 50 frames a second with 64 workloads in a rollo
       { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
     ]
   })
-  const text = objects
+  return objects
     .flat()
     .map((object) => JSON.stringify(object))
     .join('\n---\n')
-  await page.evaluate(
-    (manifest) => window.vitrine!.openApplication({ 'all.yaml': manifest }, { nodes: 6 }),
-    text,
-  )
-  await vitrine.advanceSeconds(120)
-  const metrics = await page.evaluate(async () => {
-    const api = window.vitrine!
-    await api.kubectl('rollout restart deployment')
-    await api.play(1)
-    const [{ now }, startTime] = [await api.state(), performance.now()]
-    let frames = 0
-    while ((await new Promise(requestAnimationFrame)) - startTime < 30_000) frames++
-    return { 'mean frames/s': frames / 30, 'virtual seconds': ((await api.state()).now - now) / 1e6 }
-  })
-  report('64 workloads', metrics)
-  expect(metrics['mean frames/s']).toBeGreaterThanOrEqual(50)
-  expect(metrics['virtual seconds']).toBeGreaterThan(27)
-})
+}
+
+test('a rollout of 64 workloads plays at 50 frames a second, or keeps up with the baseline', ({
+  open,
+  browser,
+  page: testPage,
+}) =>
+  expectGoalOrBaseline({ browser, page: testPage }, 1000 / 50, async (page) => {
+    const vitrine = await open({ query: { scenario: 'lab' }, page })
+    await page.evaluate(
+      (manifest) => window.vitrine!.openApplication({ 'all.yaml': manifest }, { nodes: 6 }),
+      buildServiceChain(64),
+    )
+    await vitrine.advanceSeconds(120)
+    const metrics = await page.evaluate(async () => {
+      const api = window.vitrine!
+      await api.kubectl('rollout restart deployment')
+      await api.play(1)
+      const [{ now }, startTime] = [await api.state(), performance.now()]
+      let frames = 0
+      while ((await new Promise(requestAnimationFrame)) - startTime < 30_000) frames++
+      return { 'mean frames/s': frames / 30, 'virtual seconds': ((await api.state()).now - now) / 1e6 }
+    })
+    report('64 workloads', metrics)
+    // Only this build must keep up with real time.
+    if (page === testPage) expect(metrics['virtual seconds']).toBeGreaterThan(27)
+    return 1000 / metrics['mean frames/s']
+  }))
 
 test('an experiment keeps 50 frames a second while a slider is dragged', async ({ open, page }) => {
   await open({ query: { scenario: 'rolling-update', experiment: '1' } })
