@@ -9,6 +9,9 @@ const WAIT_OPTIONS = { timeout: 60_000 }
 
 // A single test, because a loaded language stays loaded.
 test('switches the language after its messages load, and the last choice wins', async () => {
+  const replaceState = vi.fn()
+  const location = new URL('http://localhost/?run=kubectl+get+pod/web&lang=en#part')
+  vi.stubGlobal('window', { location, history: { state: 'kept', replaceState } })
   useSettings.setState({ language: 'en' })
   expect(() => getLoadedTexts('zh-CN')).toThrow('The texts in zh-CN are not loaded.')
   await loadTexts('en')
@@ -18,6 +21,7 @@ test('switches the language after its messages load, and the last choice wins', 
   expect(getCurrentTexts().app.help).toBe('Help and shortcuts')
   await vi.waitFor(() => expect(useSettings.getState().language).toBe('zh-CN'), WAIT_OPTIONS)
   expect(getCurrentTexts().app.help).toBe('帮助与快捷键')
+  expect(replaceState.mock.calls).toEqual([['kept', '', '?run=kubectl+get+pod/web&lang=zh-CN#part']])
 
   switchLanguage('en')
   switchLanguage('zh-CN')
