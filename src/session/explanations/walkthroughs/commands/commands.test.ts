@@ -252,6 +252,35 @@ test('a blocked drain names the Pod that it waits for', () => {
   expect(derive(run(DRAIN)).result.heading.en).toMatch(/^Pod stuck .*: node-2 is powered off/)
 })
 
+const BREAK_ROLLOUT = 'kubectl set image deployment/alpha nginx=nginx:missing'
+
+test.each([
+  [BREAK_ROLLOUT, 'kubectl rollout status deployment/alpha', 'only watches'],
+  [BREAK_ROLLOUT, 'kubectl rollout status deployment/alpha --timeout=5s', 'timed out'],
+  ['kubectl run new --image=nginx:missing', 'kubectl wait --for=condition=Ready pod/new', 'only watches'],
+])('after %s, %s names the cause of its wait', (mistake, line, detail) => {
+  const { run, derive, listFalseClaims } = openCluster()
+  run(mistake)
+  expect(derive(run(line))).toMatchObject({
+    outcome: 'unchanged',
+    result: {
+      heading: { en: expect.stringContaining('nginx:missing') },
+      detail: { en: expect.stringContaining(detail) },
+    },
+  })
+  expect(listFalseClaims()).toEqual([])
+})
+
+test.each([
+  'kubectl rollout status deployment/bravo',
+  'kubectl wait --for=condition=Available deployment/alpha',
+  'kubectl get deployment alpha',
+])('%s doesn’t mention a stuck rollout that it isn’t waiting for', (line) => {
+  const { run, derive } = openCluster()
+  run(BREAK_ROLLOUT)
+  expect(derive(run(line)).result.heading.en).toBe('The command wrote nothing through the API')
+})
+
 test('deleting a node explains why its Pods are garbage collected', () => {
   const { run, derive } = openCluster()
   const { rows } = derive(run('kubectl delete node node-1', 90))

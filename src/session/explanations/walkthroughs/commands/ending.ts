@@ -12,7 +12,7 @@ import type { Origin } from '../../causality/rounds.ts'
 import { listRounds } from '../../causality/rounds.ts'
 import { controllerOf } from '../../diagnosis/cluster.ts'
 import { diagnose } from '../../diagnosis/diagnose.ts'
-import { parseSubject, subjectOf } from '../../diagnosis/subject.ts'
+import { objectSubject, parseSubject, subjectOf } from '../../diagnosis/subject.ts'
 import { countOf } from '../texts/phrases.ts'
 import type { CommandRow } from './command-row.ts'
 import type { EffectTree } from './effects.ts'
@@ -34,6 +34,7 @@ import {
   explainRejected,
   explainRunning,
   explainUnchanged,
+  explainWatch,
   withFailedRequests,
 } from './texts/results.ts'
 import { describeGroup } from './texts/titles.ts'
@@ -67,8 +68,14 @@ export function buildEnding(analysis: Analysis, clocks: readonly PathClock[]): E
     return { rows: [buildObstacleRow(analysis, result)], result, continuedBy }
   }
   if (outcome === 'running') return { rows: [], result: explainRunning(verdict), continuedBy }
-  if (outcome === 'unchanged')
-    return { rows: [], result: explainUnchanged(origin, listMainCalls(origin, until).at(-1)), continuedBy }
+  if (outcome === 'unchanged') {
+    const problem = findWatchedProblem(analysis)
+    const result =
+      problem === null
+        ? explainUnchanged(origin, listMainCalls(origin, until).at(-1))
+        : explainWatch(origin, problem, until)
+    return { rows: [], result, continuedBy }
+  }
   const result =
     explainHandover(verdict.pending, continuedBy?.line) ??
     explainDone(origin, tree, verdict, summarize(analysis), findWarning(analysis))
@@ -180,16 +187,32 @@ function summarize({ tree: { roots, major }, rollouts }: Analysis) {
   return text(`The changes to ${countOf(size, 'object')} are complete`, `对 ${size} 个对象的变更已完成`)
 }
 
+/** Finds a problem in the last frame that concerns one of the subjects. */
+function findProblemOf(subjects: readonly string[], { cluster }: Verdict): Blocker | null {
+  if (subjects.length === 0) return null
+  // Failed requests describe the last minute, not the state that the command has left.
+  return findProblem(
+    diagnose(cluster.view),
+    (line) => line.kind !== 'requests-lost' && line.subjects.some((subject) => subjects.includes(subject)),
+    null,
+  )
+}
+
 /** Finds a problem with an object that the user has just written, such as a Service that selects no Pod. */
 function findWarning({ tree, verdict }: Analysis): Blocker | null {
   const subjects = tree.roots
     .filter(({ round }) => round.object.kind !== 'Node' && changesIntent(round))
     .map(({ round }) => subjectOf(round.object))
-  if (subjects.length === 0) return null
-  // Failed requests describe the last minute, not the state that the command has left.
-  return findProblem(
-    diagnose(verdict.cluster.view),
-    (line) => line.kind !== 'requests-lost' && line.subjects.some((subject) => subjects.includes(subject)),
-    null,
-  )
+  return findProblemOf(subjects, verdict)
+}
+
+/** Finds a problem with the object that `kubectl rollout status` or `kubectl wait` is waiting for, or gave up on. */
+function findWatchedProblem({ origin, verdict, until }: Analysis): Blocker | null {
+  if (origin.end?.exitCode === 0 && origin.end.at <= until) return null
+  const call = origin.requests.findLast(({ request }) => request.at <= until)
+  const { watch, fieldSelector = '' } = call?.request.message.request.query ?? {}
+  const [, name] = /^metadata\.name=([^,]+)$/.exec(fieldSelector) ?? []
+  if (call === undefined || watch !== 'true' || name === undefined) return null
+  const { kind } = identify(call)
+  return findProblemOf([kind === 'Node' ? name : objectSubject(kind, call.namespace, name)], verdict)
 }

@@ -216,6 +216,20 @@ export function explainUnchanged(origin: Origin, call: ApiCall | undefined): Exp
   return { heading, detail: quoteError(origin) ?? (isPlainRead ? read : explainResponse(call)) }
 }
 
+/** Explains a command that watches an object with a problem, and hasn't succeeded by `until`. */
+export function explainWatch(origin: Origin, problem: Blocker, until: number): Explanation {
+  const hasEnded = origin.end !== null && origin.end.at <= until
+  return {
+    heading: describeBlocker(problem, null),
+    detail:
+      (hasEnded ? quoteError(origin) : null) ??
+      text(
+        'The command only watches the object’s status, so it can’t fix the cause.',
+        '这条命令只监听对象的状态，并不能解决问题。',
+      ),
+  }
+}
+
 export const explainFailure = ({ blocker, failure }: Verdict, origin: Origin): Explanation => ({
   heading: text('The API couldn’t serve the request', 'API 未能处理请求'),
   detail: joinSentences(
