@@ -140,15 +140,14 @@ async function announceRestored(message: string): Promise<void> {
   })
 }
 
-/**
- * True while the worker runs something other than the learner's session, while the page is about to reload, and
- * while the URL is ahead of the page on the way between the start page and the Lab.
- */
+/** True while the worker runs something other than the learner's session. */
+const showsOtherContent = ({ experiment, report, review, draft, dropScreen } = useMode.getState()): boolean =>
+  experiment || report || review || draft !== null || dropScreen
+
+/** The page is about to reload if it has passed a session on, or if the Back button has led to the start page. */
 function isSuspended(): boolean {
-  const { experiment, report, review, draft, dropScreen } = useMode.getState()
-  const showsOtherContent = experiment || report || review || draft !== null || dropScreen
-  const isAboutToReload = getPassedSession() !== undefined
-  return showsOtherContent || isAboutToReload || isStartPage() !== (options.onStartPage ?? false)
+  const isAboutToReload = getPassedSession() !== undefined || (isStartPage() && !options.onStartPage)
+  return showsOtherContent() || isAboutToReload
 }
 
 /**
@@ -191,18 +190,20 @@ function save(): void {
   const isReplacement = isNewSession && !hasSameCommands(previous.text ?? '', snapshot.text)
   const hasNewAction = !isNewSession && previous.revision !== snapshot.revision
   const wasUnchanged = latestSession?.isUnchanged ?? true
-  latestSession = toSavedSession(snapshot, snapshot.text, isReplacement || (wasUnchanged && !hasNewAction))
+  const session = toSavedSession(snapshot, snapshot.text, isReplacement || (wasUnchanged && !hasNewAction))
+  const isWorthSaving = hasWork(snapshot)
+  // Without work, the start page recovers from its URL, which may name a step of a walkthrough.
+  latestSession = options.onStartPage && !isWorthSaving ? null : session
   hasUnsavedWork = false
   if (!usesStorage()) return
-  const isWorthSaving = hasWork(snapshot)
-  trackWork(isWorthSaving ? latestSession : null, isReplacement)
-  if (isWorthSaving) hasUnsavedWork = !saveSession(latestSession, isLab())
+  trackWork(isWorthSaving ? session : null, isReplacement)
+  if (isWorthSaving) hasUnsavedWork = !saveSession(session, isLab())
   else forgetSession()
 }
 
 /** Returns the saved session that this page load has replaced, if any. */
 function findReplacedSession(): SavedSession | null {
-  if (initialFragment !== '') return peekSessionIgnoringFragment() ?? loadLastLab()
+  if (initialFragment !== '' && !options.onStartPage) return peekSessionIgnoringFragment() ?? loadLastLab()
   return peekSession() ?? (isLab() ? loadLastLab() : null)
 }
 
@@ -226,7 +227,10 @@ export function startAutosave(autosaveOptions: AutosaveOptions = {}): void {
   }
   saveFirstSnapshot()
   useSnapshot.subscribe(({ snapshot }) => offerLostFiles(snapshot?.lostFiles ?? []))
-  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt, useMode]) store.subscribe(save)
+  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt]) store.subscribe(save)
+  useMode.subscribe((_, previous) => {
+    if (showsOtherContent(previous)) save()
+  })
   // The URL may have changed since the last snapshot.
   window.addEventListener('pagehide', save)
   confirmBeforeLosingWork()
@@ -242,6 +246,8 @@ export function noteLabOpened(): void {
 
 /** Source files are never stored, because they may contain secrets. */
 function hasUnappliedSources(): boolean {
+  // The start page has no way to reopen or discard them.
+  if (options.onStartPage) return false
   const application = getUserApplication()
   if (application !== null && application.files !== application.appliedFiles) return true
   return Object.values(useUserFiles.getState().pendingFiles?.files ?? {}).some((content) => content !== '')
