@@ -68,6 +68,15 @@ test('reopening the same history, as after a rehearsal, is not a replacement', a
   expect(listNotices()).toEqual([])
 })
 
+test('a saved session is found again after a language switch has changed the URL', async () => {
+  const url = window.location as unknown as URL
+  url.search = '?scenario=lab&lang=en'
+  await createNamespace('bilingual')
+  url.search = '?scenario=lab&lang=zh-CN'
+  expect(peekSession()?.text).toContain('namespace bilingual')
+  url.search = '?scenario=lab'
+})
+
 test('each truncated value in storage is reported once', async () => {
   await createNamespace('saved')
   expect(Object.keys(sessionStorage)).toHaveLength(3)
@@ -101,6 +110,7 @@ test('if storage is full, the open session is saved in place of the oldest repla
   await writeLargeFile('open')
   expect(peekSession()?.text).toContain('"open"')
   expect(loadReplacedSessions()).toMatchObject([{ text: expect.stringContaining('"offered"') }])
+  expect(listNotices().map(({ text }) => text)).toContain(autosaveTexts.en.droppedSessions)
   // The next test needs an empty session.
   await call('open', LAB)
 })

@@ -3,6 +3,7 @@
 
 import type { Attempt } from '../../../features/practice/ui/exercise/help-usage.ts'
 import type { LostFile } from '../../../session/protocol/snapshot.ts'
+import { notify } from '../../../ui/store/notices.ts'
 import { LAST_LAB_KEY } from '../../../ui/store/page-load.ts'
 import {
   listStoredKeys,
@@ -11,6 +12,7 @@ import {
   removeStored,
   writeStored,
 } from '../../../ui/store/storage.ts'
+import { currentAutosaveTexts } from './texts.ts'
 
 export interface SavedSession {
   /** The serialized session (see `Snapshot`), which the worker validates. */
@@ -112,9 +114,14 @@ function writeIndex(index: readonly IndexEntry[]): boolean {
   return true
 }
 
-const isOtherPage = ([url, key]: IndexEntry): boolean => url !== window.location.href && key !== currentKey
+/** Switching the language changes the URL, but not the page that it names. */
+const ignoreLanguage = (url: string): string => url.replace(/([?&]lang=)[^&#]*/, '$1')
 
-const findKeyForUrl = (): string | undefined => readIndex().find(([url]) => url === window.location.href)?.[1]
+const isThisPage = (url: string): boolean => ignoreLanguage(url) === ignoreLanguage(window.location.href)
+
+const isOtherPage = ([url, key]: IndexEntry): boolean => !isThisPage(url) && key !== currentKey
+
+const findKeyForUrl = (): string | undefined => readIndex().find(([url]) => isThisPage(url))?.[1]
 
 /**
  * Reads the session that was saved for the page's URL. Unlike `loadSession`, it doesn't take over the
@@ -138,8 +145,8 @@ export function loadLastLab(): SavedSession | null {
 
 /** Reads the newest session whose URL differs from the page's URL in the fragment at most. */
 export function peekSessionIgnoringFragment(): SavedSession | null {
-  const [pageUrl] = window.location.href.split('#')
-  const sessionKey = readIndex().find(([url]) => url.split('#')[0] === pageUrl)?.[1]
+  const [pageUrl] = ignoreLanguage(window.location.href).split('#')
+  const sessionKey = readIndex().find(([url]) => ignoreLanguage(url).split('#')[0] === pageUrl)?.[1]
   return parseSession(readJson(sessionKey))
 }
 
@@ -147,11 +154,18 @@ export function peekSessionIgnoringFragment(): SavedSession | null {
 export const loadReplacedSessions = (): readonly SavedSession[] =>
   [readJson(REPLACED_KEY)].flat().flatMap((value) => parseSession(value) ?? [])
 
+/** Stores the first `count` sessions, and tells the user if that drops any. Returns false if storage is blocked or full. */
+function writeReplacedSessions(sessions: readonly SavedSession[], count: number): boolean {
+  const isWritten = writeStored(REPLACED_KEY, sessions.slice(0, count), AREA)
+  if (isWritten && count < sessions.length) notify(currentAutosaveTexts().droppedSessions)
+  return isWritten
+}
+
 /** If storage is full, drops sessions from the end of the list. */
 export function saveReplacedSessions(sessions: readonly SavedSession[]): void {
   if (sessions.length === 0) removeStored(REPLACED_KEY, AREA)
   for (let count = Math.min(sessions.length, MAX_SESSIONS); count > 0; count--)
-    if (writeStored(REPLACED_KEY, sessions.slice(0, count), AREA)) return
+    if (writeReplacedSessions(sessions, count)) return
 }
 
 /** Deletes the stored data that can't be read. Returns true if there was any. */
@@ -168,7 +182,7 @@ export function removeDamagedSessions(): boolean {
 /** Frees the storage of the replaced session that would be offered last. The one on offer always stays. */
 function dropLastReplacedSession(): boolean {
   const sessions = loadReplacedSessions()
-  return sessions.length > 1 && writeStored(REPLACED_KEY, sessions.slice(0, -1), AREA)
+  return sessions.length > 1 && writeReplacedSessions(sessions, sessions.length - 1)
 }
 
 /** Saves the session for the page's URL. Returns false if storage is blocked or full. */
