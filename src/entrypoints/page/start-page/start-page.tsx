@@ -9,14 +9,17 @@ import { hasStartedPath } from '../../../ui/course/learning-path/activity.ts'
 import { usePathUrl } from '../../../ui/course/learning-path/path-urls.ts'
 import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
+import { deferred } from '../../../ui/design/deferred.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { courseTexts } from '../../../ui/i18n/course-texts.ts'
+import { loadLazyTexts } from '../../../ui/i18n/load-texts.ts'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../ui/page/frame/notices.tsx'
 import { PageHeader } from '../../../ui/page/header/page-header.tsx'
 import { useMode } from '../../../ui/store/mode.ts'
+import { useSettings } from '../../../ui/store/settings.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { ArchitectureView } from '../diagram-views.ts'
 import { Presentation } from '../presentation/lazy.ts'
@@ -24,7 +27,13 @@ import { DropLayer } from '../user-files-components.ts'
 import { ProgressSummary, Welcome, WelcomeBack } from './lead.tsx'
 import { PartList } from './part-list.tsx'
 
-const PageFooter = lazy(() => import('./page-footer.tsx').then((module) => ({ default: module.PageFooter })))
+const PageFooter = deferred(async () => {
+  const [footer] = await Promise.all([
+    import('./page-footer.tsx'),
+    loadLazyTexts(useSettings.getState().language),
+  ])
+  return footer.PageFooter
+})
 
 export { returnToQuestions, showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
 
@@ -71,9 +80,7 @@ function Overview() {
         <UseCaseLinks />
       </main>
       <Suspense fallback={null}>{hasStarted ? <DropLayer /> : null}</Suspense>
-      <footer>
-        <Suspense fallback={null}>{hasStarted ? <PageFooter /> : null}</Suspense>
-      </footer>
+      <footer>{hasStarted ? <PageFooter /> : null}</footer>
     </ListPage>
   )
 }
