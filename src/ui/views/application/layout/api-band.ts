@@ -22,8 +22,9 @@ export function findApiColumnRight({ columns, zones }: Pick<Frame, 'columns' | '
 }
 
 /** Clients aren't stored objects, so the column ends above their label if nothing else is that low. */
-function findColumnBottom({ height, columnsBottom, clients }: Figure): number {
-  const endsWithClients = clients !== null && clients.box.y > columnsBottom && bottom(clients.box) >= height
+function findColumnBottom({ height, columnsBottom, regions, clients }: Figure): number {
+  const othersBottom = Math.max(columnsBottom, ...regions.map(({ box }) => bottom(box)))
+  const endsWithClients = clients !== null && clients.box.y > othersBottom && bottom(clients.box) >= height
   return endsWithClients ? clients.box.y - BAND_PADDING.bottom : height + BAND_PADDING.bottom
 }
 
