@@ -24,6 +24,7 @@ import type { Line, Outline } from './lines.ts'
 import { isBare } from './lines.ts'
 import type { Metrics, Preset } from './presets.ts'
 import { DENSE_PRESET, METRICS } from './presets.ts'
+import { REGION, showsRegions } from './regions.ts'
 import { needsServiceSpace } from './reservation.ts'
 import type { Scene } from './scene.ts'
 import type { Section } from './sections.ts'
@@ -239,8 +240,10 @@ export function planFrame(
       : metrics.networkCard.width
   const networkColumn = { x: sideWidth + arrows.width, width: showsNetworkCards ? networkCardWidth : 0 }
   const left = networkColumn.x + (showsNetworkCards ? networkColumn.width + NETWORK_CARD_GAP : 0)
-  // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into an arrow.
-  const spanningInset = arrows.width > 0 ? 2 * OWNER_GAP : OWNER_GAP
+  // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into an arrow or
+  // out of its namespace's frame.
+  const gutterOverhang = showsRegions({ isDense, sections }) ? REGION.padding : OWNER_GAP
+  const spanningInset = 2 * OWNER_GAP - (arrows.width > 0 ? 0 : gutterOverhang)
 
   const layOutWithWidths = ({ service, owner, column }: Widths) => {
     const ownerX = left + (service > 0 ? service + SERVICE_GAP[preset.size] : 0)

@@ -179,8 +179,10 @@ function takeExcerpt(view: View): View {
 }
 
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1)
+/** These clusters have found faults in the frames of namespaces. */
+const REGRESSION_SEEDS = [174, 186]
 
-test.each(sampleRows(seeds, 50, 81))(
+test.each([...new Set([...sampleRows(seeds, 50, 81), ...REGRESSION_SEEDS])])(
   'random cluster %i: draws each Pod once in its row, owner box and column, with no overlaps and one wire per endpoint',
   async (seed) => {
     const { files, machines, steps } = randomApplication(seed)

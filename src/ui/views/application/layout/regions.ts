@@ -18,7 +18,7 @@ const MIN_REGION_TITLE_WIDTH = 130
  * Namespaces get a frame with a title if the grid isn't dense and more than one of them has a workload or
  * Service. In a dense grid, a namespace's header row is the title of its frame.
  */
-export function showsRegions({ isDense, sections }: Frame): boolean {
+export function showsRegions({ isDense, sections }: Pick<Frame, 'isDense' | 'sections'>): boolean {
   const isInUse = ({ visibleLines }: Section): boolean =>
     visibleLines.some(
       (line) => line.members.some(({ workload }) => !workload.isDeleted) || line.service !== null,
