@@ -14,8 +14,8 @@ import { EMPTY_ROW, sum } from './grid.ts'
 import type { PlacedLine } from './line-block.ts'
 import { placeLine } from './line-block.ts'
 import { isExistingPod, itemsOf } from './lines.ts'
-import { TEXT_SIZE } from './presets.ts'
-import { buildRegion, NAMESPACE_KIND, REGION, regionTitleHeight, showsRegions } from './regions.ts'
+import { REGION, TEXT_SIZE } from './presets.ts'
+import { buildRegion, NAMESPACE_KIND, regionTitleHeight } from './regions.ts'
 import type { Section } from './sections.ts'
 import { boldWidth, findSharedPrefix, pickFittingText, truncateMiddle } from './text-fit.ts'
 
@@ -168,8 +168,7 @@ function layOutClients(frame: Frame, lines: readonly PlacedLine[]): Clients | nu
 }
 
 export function layOutFigure(frame: Frame): Figure {
-  const { scene, outline, preset, metrics, isDense, sections, headerBottom, columnsY } = frame
-  const hasRegions = showsRegions(frame)
+  const { scene, outline, preset, metrics, isDense, hasRegions, sections, headerBottom, columnsY } = frame
   const gap = isDense ? 0 : metrics.rowGap
   const minBandTop = headerBottom + (isDense ? TOP_PADDING.dense : TOP_PADDING.normal)
   const canStartBesideHeader =

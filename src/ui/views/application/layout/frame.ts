@@ -23,8 +23,7 @@ import { CLIENTS, sum } from './grid.ts'
 import type { Line, Outline } from './lines.ts'
 import { isBare } from './lines.ts'
 import type { Metrics, Preset } from './presets.ts'
-import { DENSE_PRESET, METRICS } from './presets.ts'
-import { REGION, showsRegions } from './regions.ts'
+import { DENSE_PRESET, METRICS, REGION } from './presets.ts'
 import { needsServiceSpace } from './reservation.ts'
 import type { Scene } from './scene.ts'
 import type { Section } from './sections.ts'
@@ -43,6 +42,11 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
   readonly preset: Preset
   readonly metrics: Metrics
   readonly isDense: boolean
+  /**
+   * Namespaces get a frame with a title if the grid isn't dense and more than one of them has a workload or
+   * Service. In a dense grid, a namespace's header row is the title of its frame.
+   */
+  readonly hasRegions: boolean
   readonly sections: readonly Section[]
   readonly arrows: ArrowPlan
   /**
@@ -202,6 +206,11 @@ function getMaxRowPitch({ isExercise, isPresentationMode }: Scene, showsNetworkC
   return isExercise ? DENSE_PITCH.withNetworkCards : DENSE_PITCH.max
 }
 
+const isInUse = ({ visibleLines }: Section): boolean =>
+  visibleLines.some(
+    (line) => line.members.some(({ workload }) => !workload.isDeleted) || line.service !== null,
+  )
+
 /** @param availableSize the available space, in layout units */
 export function planFrame(
   scene: Scene,
@@ -217,6 +226,7 @@ export function planFrame(
     (availableSize.height - HEADER_HEIGHT.narrowWithSwitch) / DENSE_PITCH.min,
   )
   const sections = buildSections(scene, outline, isDense ? visibleRowCount : null)
+  const hasRegions = !isDense && sections.filter(isInUse).length > 1
   const nodes = planNodes(scene, outline.lines, !isInline)
   const sideWidth = computeDockerSideWidth(scene, availableSize)
   const clientLinkCount = outline.links.filter(({ from }) => from === CLIENTS).length
@@ -242,7 +252,7 @@ export function planFrame(
   const left = networkColumn.x + (showsNetworkCards ? networkColumn.width + NETWORK_CARD_GAP : 0)
   // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into an arrow or
   // out of its namespace's frame.
-  const gutterOverhang = showsRegions({ isDense, sections }) ? REGION.padding : OWNER_GAP
+  const gutterOverhang = hasRegions ? REGION.padding : OWNER_GAP
   const spanningInset = 2 * OWNER_GAP - (arrows.width > 0 ? 0 : gutterOverhang)
 
   const layOutWithWidths = ({ service, owner, column }: Widths) => {
@@ -293,6 +303,7 @@ export function planFrame(
     preset,
     metrics,
     isDense,
+    hasRegions,
     sections,
     arrows,
     clientsPosition,

@@ -7,6 +7,9 @@ import { POD_CARD_SIZES } from '../../../drawing/shapes/pod-card-layout.ts'
 /** The size of the smallest text. */
 export const TEXT_SIZE = 12
 
+/** The sizes of the frame around a namespace's rows. */
+export const REGION = { titleHeight: 24, noteHeight: 14, padding: 4, inset: 3, titlePadding: 16 }
+
 const podSizeOf = (size: PodCardSize) => ({
   width: Math.round(POD_CARD_SIZES[size].width * TEXT_SIZE),
   height: Math.round(POD_CARD_SIZES[size].height * TEXT_SIZE),

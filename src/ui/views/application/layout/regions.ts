@@ -5,26 +5,13 @@ import { findApiColumnRight } from './api-band.ts'
 import type { Frame } from './frame.ts'
 import type { NamespaceRegion } from './grid.ts'
 import { isBare } from './lines.ts'
-import { TEXT_SIZE } from './presets.ts'
+import { REGION, TEXT_SIZE } from './presets.ts'
 import { isSubject } from './scene.ts'
 import type { Section } from './sections.ts'
 import { boldWidth, pickFittingText, truncateMiddle } from './text-fit.ts'
 
-export const REGION = { titleHeight: 24, noteHeight: 14, padding: 4, inset: 3, titlePadding: 16 }
 export const NAMESPACE_KIND = 'Namespace'
 const MIN_REGION_TITLE_WIDTH = 130
-
-/**
- * Namespaces get a frame with a title if the grid isn't dense and more than one of them has a workload or
- * Service. In a dense grid, a namespace's header row is the title of its frame.
- */
-export function showsRegions({ isDense, sections }: Pick<Frame, 'isDense' | 'sections'>): boolean {
-  const isInUse = ({ visibleLines }: Section): boolean =>
-    visibleLines.some(
-      (line) => line.members.some(({ workload }) => !workload.isDeleted) || line.service !== null,
-    )
-  return !isDense && sections.filter(isInUse).length > 1
-}
 
 /** A region's title stays in the API state's column, unless the owners span the nodes. */
 function fitRegionTitle(frame: Frame, { namespace, visibleLines, hasHeaderRow }: Section) {
