@@ -402,7 +402,7 @@ for (const { name, size, minFontSize, query, masters, language } of sampleRows(L
       await page.evaluate((id) => window.vitrine!.seek(id), step)
       await checkLegibility(`step ${step}`)
     }
-    if (language === 'en') await expectAccessible(page, '.work')
+    if (language === 'en') await expectAccessible(page, 'present' in query ? '.slide' : '.work')
     await page.evaluate(() => window.vitrine!.seek('5'))
     for (const target of ['etcd-1', 'etcd-2', 'node-2'])
       await page.evaluate((host) => window.vitrine!.fault({ fault: 'host-down', target: host }), target)
