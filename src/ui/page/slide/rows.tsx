@@ -2,7 +2,7 @@
 // Each kind of slide renders one of each, and the page's grid places them.
 
 import './rows.css'
-import type { ComponentProps, ReactNode } from 'react'
+import type { ComponentProps, CSSProperties, ReactNode } from 'react'
 import type { ButtonProps } from '../../design/controls/button.tsx'
 import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
@@ -52,9 +52,10 @@ interface ProgressProps {
 }
 
 export function SlideProgress({ label, segments, count }: ProgressProps) {
+  const counts = { '--segments': segments.length, '--half-of-segments': Math.ceil(segments.length / 2) }
   return (
     <nav className="slide-progress" aria-label={label}>
-      <ol>
+      <ol style={counts as CSSProperties}>
         {segments.map((segment) => (
           <li key={segment.id} data-state={segment.state}>
             <Button
