@@ -155,7 +155,7 @@ function handleEscape(): void {
 
 /**
  * A question must be visible for this long before a key can reveal the answer, which guards against double
- * presses.
+ * presses. A guess ends the guard, because the learner has evidently seen the question.
  */
 const QUESTION_GUARD_MILLIS = 500
 
@@ -186,9 +186,10 @@ function continueByKey(advance = handleContinue): void {
   // The lesson's animation pauses while the learner inspects an item, so the first key press only clears the
   // selection.
   if (useClockHold.getState().isInspecting) return select(null)
-  const isQuestionOpen = useView.getState().lesson?.phase === 'question'
+  const { lesson } = useView.getState()
+  const isAwaitingGuess = lesson?.phase === 'question' && lesson.question?.option == null
   const now = performance.now()
-  const isTooSoon = isQuestionOpen
+  const isTooSoon = isAwaitingGuess
     ? now - questionShownAt <= QUESTION_GUARD_MILLIS
     : now - animationEndedAt < ANIMATION_END_GUARD_MILLIS
   if (!isTooSoon) advance()
