@@ -387,7 +387,6 @@ for (const { name, size, minFontSize, query, masters, language } of sampleRows(L
         ...(await findIllegibleFigureText(page, minFontSize)).map((violation) => `${moment}: ${violation}`),
       )
     }
-    // The lab's timeline and dock load after the figure and shrink it.
     if ('scenario' in query)
       await expect
         .poll(() => page.locator('.architecture').boundingBox())

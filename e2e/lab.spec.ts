@@ -188,3 +188,12 @@ test('the lab explains surprising behavior', async ({ page, open }) => {
     await expect(vitrine.nowPanel).toContainText('node-3')
   })
 })
+
+test('the diagram appears together with the terminal, which would otherwise shrink it', async ({ page }) => {
+  await page.goto('./?scenario=lab', { waitUntil: 'commit' })
+  const firstRender = await page.waitForFunction(
+    () =>
+      document.querySelector('.work') && { hasTerminal: document.querySelector('#terminal-line') !== null },
+  )
+  expect(await firstRender.jsonValue()).toEqual({ hasTerminal: true })
+})

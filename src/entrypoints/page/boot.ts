@@ -156,8 +156,9 @@ async function loadApp(urlParams: PageUrlParams): Promise<ComponentType> {
     import('./app.tsx'),
     loadFirstView(urlParams),
     urlParams.present ? Presentation.load() : null,
+    // If the dock arrived later, it would shrink the diagram, which would then animate to its new layout.
+    urlParams.scenario === 'lab' && !urlParams.embed ? loadLabComponents() : null,
   ])
-  if (urlParams.scenario === 'lab' && !urlParams.embed) void loadLabComponents()
   return App
 }
 
