@@ -1,6 +1,10 @@
 // Runs the page's worker on the test's thread. Each message is copied, as it is between two threads.
-import { vi } from 'vitest'
+import { afterAll, vi } from 'vitest'
 import type { WorkerLike } from '../../../ui/store/backend-connection.ts'
+import { ALL_MODULES, loadModules } from '../../backend/load-modules.ts'
+
+// Leave nothing for the worker to prefetch, because Vitest fails the run if an import outlives its test file.
+afterAll(() => loadModules(['schemas', ...ALL_MODULES]))
 
 /**
  * Call this once per test file. As in the browser, the worker has a single backend, which opens one scenario
