@@ -69,7 +69,7 @@ test('reopening the same history, as after a rehearsal, is not a replacement', a
 })
 
 test('a saved session is found again after a language switch has changed the URL', async () => {
-  const url = window.location as unknown as URL
+  const url = window.location
   url.search = '?scenario=lab&lang=en'
   await createNamespace('bilingual')
   url.search = '?scenario=lab&lang=zh-CN'

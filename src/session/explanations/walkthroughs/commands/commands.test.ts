@@ -258,9 +258,9 @@ test.each([
   [BREAK_ROLLOUT, 'kubectl rollout status deployment/alpha', 'only watches'],
   [BREAK_ROLLOUT, 'kubectl rollout status deployment/alpha --timeout=5s', 'timed out'],
   ['kubectl run new --image=nginx:missing', 'kubectl wait --for=condition=Ready pod/new', 'only watches'],
-])('after %s, %s names the cause of its wait', (mistake, line, detail) => {
+])('after %s, %s names the cause of its wait', (setup, line, detail) => {
   const { run, derive, listFalseClaims } = openCluster()
-  run(mistake)
+  run(setup)
   expect(derive(run(line))).toMatchObject({
     outcome: 'unchanged',
     result: {
