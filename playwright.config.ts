@@ -5,7 +5,7 @@
 import { defineConfig } from '@playwright/test'
 import { CHROMIUM_ARGS } from './e2e/chromium-args.ts'
 import { findFreePort } from './e2e/free-port.ts'
-import { findChromium } from './scripts/run/chromium.mjs'
+import { findChromium, toLaunchOptions } from './scripts/run/chromium.mjs'
 
 // Each worker reloads this file, so the port and the Chromium path are shared through environment variables.
 process.env.VITRINE_E2E_PORT ??= String(await findFreePort())
@@ -16,7 +16,7 @@ if (chromium !== undefined) process.env.VITRINE_CHROMIUM = chromium
 const serverUrl = `http://127.0.0.1:${process.env.VITRINE_E2E_PORT}`
 
 const buildLaunchOptions = (...args: readonly string[]) => ({
-  ...(chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }),
+  ...toLaunchOptions(chromium),
   args: [...CHROMIUM_ARGS, ...args],
 })
 

@@ -3,14 +3,10 @@
 import { chromium } from '@playwright/test'
 import { preview } from 'vite'
 import { CHROMIUM_ARGS } from '../e2e/chromium-args.ts'
-import { findChromium } from '../scripts/run/chromium.mjs'
+import { findChromium, toLaunchOptions } from '../scripts/run/chromium.mjs'
 
 export function launchChromium() {
-  const executablePath = findChromium()
-  return chromium.launch({
-    ...(executablePath === undefined || executablePath === 'playwright' ? {} : { executablePath }),
-    args: CHROMIUM_ARGS,
-  })
+  return chromium.launch({ ...toLaunchOptions(findChromium()), args: CHROMIUM_ARGS })
 }
 
 /** The returned `page` is still blank, so that the caller can time its navigation to `url`. */

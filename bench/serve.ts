@@ -15,7 +15,7 @@ import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { chromium } from '@playwright/test'
 import { readAdminCredentials } from '../e2e/clients/kubeconfig.ts'
-import { findChromium } from '../scripts/run/chromium.mjs'
+import { findChromium, toLaunchOptions } from '../scripts/run/chromium.mjs'
 import { catalogs } from '../src/ui/i18n/catalog.ts'
 import { summarize } from './measure.ts'
 
@@ -132,9 +132,8 @@ async function withClusterPage(
   when: string,
   use?: (page: Page) => Promise<void>,
 ): Promise<void> {
-  const chromiumPath = findChromium()
   const browser = await chromium.launch({
-    ...(chromiumPath === undefined || chromiumPath === 'playwright' ? {} : { executablePath: chromiumPath }),
+    ...toLaunchOptions(findChromium()),
     args: ['--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
   })
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })

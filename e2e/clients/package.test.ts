@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { findChromium } from '../../scripts/run/chromium.mjs'
+import { findChromium, toLaunchOptions } from '../../scripts/run/chromium.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'vitrine-package-'))
@@ -65,9 +65,8 @@ test('Jest and node:test start a cluster, as CommonJS and without a configuratio
   expect(await runOrFail('node --test in-node.cjs')).toMatch(/pass 1/)
 })
 
-const chromium = findChromium()
 const launchOptions = {
-  ...(chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }),
+  ...toLaunchOptions(findChromium()),
   args: ['--disable-background-networking', '--no-sandbox'],
 }
 

@@ -10,7 +10,7 @@ import { promisify } from 'node:util'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { ensureChromium } from '../run/chromium.mjs'
+import { ensureChromium, toLaunchOptions } from '../run/chromium.mjs'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -224,7 +224,7 @@ test.each([
   'the Playwright example in %s (block %i) passes',
   async (document, index, testCount) => {
     const spec = (await extractCodeBlocks(document, 'js'))[index] ?? ''
-    const use = { launchOptions: { executablePath: ensureChromium() } }
+    const use = { launchOptions: toLaunchOptions(ensureChromium()) }
     await writeFile(join(folder, 'page.example.js'), spec)
     await writeFile(
       join(folder, 'page.config.mjs'),

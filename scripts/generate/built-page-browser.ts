@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test'
 import { chromium } from '@playwright/test'
 import { build, preview } from 'vite'
-import { findChromium } from '../run/chromium.mjs'
+import { findChromium, toLaunchOptions } from '../run/chromium.mjs'
 import { root } from '../run/install.mjs'
 
 /**
@@ -20,7 +20,7 @@ export async function withBuiltPage(
   const address = server.httpServer.address()
   if (address === null || typeof address === 'string') throw new Error('The server has no port.')
   const browser = await chromium.launch({
-    ...(browserPath === 'playwright' ? {} : { executablePath: browserPath }),
+    ...toLaunchOptions(browserPath),
     args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
   })
   try {

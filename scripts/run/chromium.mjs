@@ -48,6 +48,14 @@ export function findChromium() {
 }
 
 /**
+ * Converts a result of `findChromium` to Playwright's launch options.
+ * @param {string | undefined} chromium
+ * @returns {{ executablePath?: string }}
+ */
+export const toLaunchOptions = (chromium) =>
+  chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }
+
+/**
  * Like `findChromium`, but installs a browser if there is none.
  * @returns {string}
  * @throws if the installation fails
