@@ -6,21 +6,29 @@ import { catalogs } from '../src/ui/i18n/catalog.ts'
 import { serveUnderBasePath } from './static-host.ts'
 import { collectPageErrors, expect, test, VitrinePage } from './vitrine-page.ts'
 
+/** Returns the state of the service worker that caches `version`, or null before it has started to. */
+const getWorkerState = (page: Page, version: string): Promise<ServiceWorkerState | null> =>
+  page.evaluate(async (name) => {
+    await window.vitrine!.ready
+    const registration = await navigator.serviceWorker.ready
+    if (!(await caches.keys()).some((key) => key.endsWith(name))) return null
+    return (registration.installing ?? registration.waiting ?? registration.active)?.state ?? null
+  }, version)
+
 /**
  * Waits until the service worker is active and has cached all files of `version`, or of any version by
  * default.
  */
-const waitUntilCached = (page: Page, version = ''): Promise<void> =>
-  page.evaluate(async (name) => {
-    await window.vitrine!.ready
-    const registration = await navigator.serviceWorker.ready
-    const isInstalling = async (): Promise<boolean> => {
-      const hasCache = (await caches.keys()).some((key) => key.endsWith(name))
-      const { installing, waiting, active } = registration
-      return !hasCache || installing !== null || waiting !== null || active?.state !== 'activated'
-    }
-    while (await isInstalling()) await new Promise((resolve) => setTimeout(resolve, 100))
-  }, version)
+async function waitUntilCached(page: Page, version = ''): Promise<void> {
+  const devtools = await page.context().newCDPSession(page)
+  await devtools.send('ServiceWorker.enable')
+  await expect(async () => {
+    const state = await getWorkerState(page, version)
+    // Despite `skipWaiting`, Chromium sometimes keeps the previous worker active for minutes, until it stops.
+    if (state === 'installed') await devtools.send('ServiceWorker.stopAllWorkers')
+    expect(state).toBe('activated')
+  }).toPass({ intervals: [500] })
+}
 
 test('the app is cached for offline use under any base path', async ({ browser }) => {
   test.setTimeout(300_000)
