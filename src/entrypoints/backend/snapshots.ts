@@ -41,8 +41,8 @@ export class Snapshotter {
     const result = call()
     // A single call can create the branch of a hands-on step, write files on it and discard it.
     const leftBranches = new Set([branch, lesson.takeDiscardedBranch() ?? branch])
-    const isLab = practice === null && session.lesson.scriptBranch === null
-    if (isLab || followsUndo || name === 'switchBranch') return result
+    const hasScript = practice !== null || session.lesson.scriptBranch !== null
+    if (!hasScript || followsUndo || name === 'switchBranch') return result
     const files = [...leftBranches]
       .filter(({ id }) => id !== session.branch.id)
       .flatMap((leftBranch) => findLostFiles(leftBranch, session.branch))

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react'
 import { useNarration } from '../../features/lessons/ui/lesson/use-narration.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { usePractice } from '../../ui/store/exercise.ts'
-import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { useShowsLabTools } from '../../ui/store/use-shows-lab-tools.ts'
 import { useView } from '../../ui/store/view.ts'
 import { useIsWalkthroughLayout } from '../../ui/views/architecture/walkthrough/page-layout.ts'
 import { describeRow } from './describe-row.ts'
@@ -18,7 +18,7 @@ function useCurrentMessages(): string {
   const { diagram } = useTexts()
   const isExercise = usePractice() !== null
   const hasCaption = useIsWalkthroughLayout()
-  const isEnabled = useIsLab() && !isExercise && !hasCaption
+  const isEnabled = useShowsLabTools() && !isExercise && !hasCaption
   return useView(({ clock, current }) => {
     if (!isEnabled || clock.playing) return ''
     const rows = current.slice(-MAX_ANNOUNCED_MESSAGES)

@@ -23,7 +23,7 @@ import { useIsHandsOnEnabled } from '../../ui/store/hands-on-step.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { useSelection } from '../../ui/store/selection.ts'
 import { useSettings } from '../../ui/store/settings.ts'
-import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { useShowsLabTools } from '../../ui/store/use-shows-lab-tools.ts'
 import { useView } from '../../ui/store/view.ts'
 import { STEP_PAUSE_MILLIS } from '../../ui/views/architecture/walkthrough/navigation.ts'
 import { useIsWalkthroughLayout } from '../../ui/views/architecture/walkthrough/page-layout.ts'
@@ -148,7 +148,7 @@ function Page() {
   const exerciseSubject = useExerciseSubject()
   const showsExerciseDiagram = useSettings(({ map }) => map)
   const isPostmortemVisible = useIsPostmortemVisible()
-  const isLab = useIsLab() && !isPracticing
+  const showsLabTools = useShowsLabTools() && !isPracticing
   const isChallenge = useView(({ lesson }) => lesson?.challenge != null)
   const explainsOutput = useView(({ lesson }) => lesson?.readsOutput === true)
   const isAtStep = useView(({ lesson }) => lesson?.isOffScript === false && lesson.phase !== 'end')
@@ -163,8 +163,12 @@ function Page() {
   const isCustomLesson = useView(({ scenario }) => scenario?.hasSteps === true)
   const barMode = useCommandBarMode()
   const hasDock =
-    !embed && !isReadOnly && !isPracticing && barMode === null && (isLab || isExploring || isTerminalOpen)
-  const hasTimeline = !isWalkthroughLayout && (isLab || (isOffScript && barMode === null))
+    !embed &&
+    !isReadOnly &&
+    !isPracticing &&
+    barMode === null &&
+    (showsLabTools || isExploring || isTerminalOpen)
+  const hasTimeline = !isWalkthroughLayout && (showsLabTools || (isOffScript && barMode === null))
   const hasHandsOnSteps = useView(({ lesson }) => lesson?.handsOnSteps === 'some' && !lesson.isOffScript)
   const reservesSpace = useIsHandsOnEnabled() && hasHandsOnSteps && !hasDock && activeView !== 'sequence'
   const hidesMainView = dropScreen || (isPracticing && !showsExerciseDiagram && !isPostmortemVisible)
@@ -220,7 +224,7 @@ function Page() {
         data-editing={draft !== null}
         data-timeline={hasTimeline}
         data-bar={barMode ?? undefined}
-        data-tools={isLab || isPracticing || (isTerminalOpen && barMode === null)}
+        data-tools={showsLabTools || isPracticing || (isTerminalOpen && barMode === null)}
         data-exercise-subject={exerciseSubject}
         data-practice={isPracticing ? practiceLayout : undefined}
       >
@@ -249,7 +253,7 @@ function Page() {
         {hasColumn ? <Column /> : null}
         <Suspense fallback={null}>
           {hasTimeline ? <Timeline /> : null}
-          {hasDock ? <Dock hasTools={isLab || isOffScript} /> : null}
+          {hasDock ? <Dock hasTools={showsLabTools || isOffScript} /> : null}
         </Suspense>
       </main>
       <ScreenReaderLog />

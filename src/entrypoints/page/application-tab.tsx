@@ -32,13 +32,13 @@ function selectDetailView({ scenario, lesson, diagram }: View): DetailView | nul
 }
 
 export function ApplicationTab() {
-  const isLab = useMode(({ lab }) => lab)
+  const wantsLabTools = useMode(({ wantsLabTools }) => wantsLabTools)
   const isFleet = useView(({ fleet }) => fleet !== null)
-  const isFollowingLesson = useView((view) => getActiveLesson(view) !== null) && !isLab
+  const isFollowingLesson = useView((view) => getActiveLesson(view) !== null) && !wantsLabTools
   const detailView = useView(selectDetailView)
   if (useExerciseSubject() === 'persistent-volume') return <LazyDetailView name="files" />
   if (!isFleet)
-    return detailView === null || isLab ? <ApplicationView /> : <LazyDetailView name={detailView} />
+    return detailView === null || wantsLabTools ? <ApplicationView /> : <LazyDetailView name={detailView} />
   const tools = (
     <Suspense fallback={null}>
       <ControlStrip hasTitle={false} />

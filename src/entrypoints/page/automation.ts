@@ -12,6 +12,7 @@ import { call } from '../../ui/store/backend.ts'
 import { CallRefused } from '../../ui/store/backend-connection.ts'
 import { advanceLessonAndWait } from '../../ui/store/lesson.ts'
 import { useMode } from '../../ui/store/mode.ts'
+import { getRoute, hasCluster } from '../../ui/store/route.ts'
 import { select } from '../../ui/store/selection.ts'
 import { refetchQueries } from '../../ui/store/use-backend-query.ts'
 import { useView, waitForView } from '../../ui/store/view.ts'
@@ -28,7 +29,7 @@ export const waitForPaint = (): Promise<void> =>
 
 function assertScenarioOpen(): void {
   // `course` is true on pages that have no cluster, such as the progress page.
-  if (!useMode.getState().course) return
+  if (hasCluster(getRoute())) return
   throw new CallRefused({
     code: 'NotOpen',
     message: `no scenario is open: open one by its address, such as ?scenario=${DEFAULT_SCENARIO}`,
@@ -143,7 +144,7 @@ export function installAutomation(opened: Promise<void>): void {
       await callAndPaint('seek', toPosition(position), ...extraArgs)
       // On a page that mirrors a served cluster, tests take a screenshot right after seeking, so refresh the
       // page's data first.
-      if (useMode.getState().attached) await refetchQueries().then(waitForPaint)
+      if (getRoute().page === 'attached') await refetchQueries().then(waitForPaint)
     },
     play: async (speed, ...extraArgs: unknown[]) => {
       await callAndPaint('play', speed === undefined ? {} : { speed }, ...extraArgs)

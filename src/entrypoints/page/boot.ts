@@ -15,14 +15,13 @@ import { useProgress } from '../../ui/course/learning-path/progress-store.ts'
 import { recordProgress } from '../../ui/course/learning-path/record-progress.ts'
 import { waitForDeferredComponents } from '../../ui/design/deferred.tsx'
 import { loadLazyTexts, loadTexts } from '../../ui/i18n/load-texts.ts'
-import type { PageUrlParams } from '../../ui/page/frame/page-url.ts'
+import type { PageUrl } from '../../ui/page/frame/page-url.ts'
 import {
   DEFAULT_SCENARIO,
   formatUrlParamError,
-  isStartPageUrl,
   parsePageUrl,
+  parseSharedFragment,
   START_CLUSTER,
-  toOpenOptions,
 } from '../../ui/page/frame/page-url.ts'
 import { readUrlFile } from '../../ui/page/frame/url-file.ts'
 import { call, connect, useHasRunCommand, useSnapshot } from '../../ui/store/backend.ts'
@@ -36,6 +35,8 @@ import { notify } from '../../ui/store/notices.ts'
 import { hasPackedLesson, isSingleFile, PACKED_LESSON } from '../../ui/store/page-files.ts'
 import { getPassedSession, reloadWith } from '../../ui/store/page-load.ts'
 import { buildPageUrl, START_PAGE_PARAM } from '../../ui/store/page-url.ts'
+import type { ClusterRoute, PracticeRoute, Route } from '../../ui/store/route.ts'
+import { isPracticeRoute, setRoute } from '../../ui/store/route.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView, waitForView } from '../../ui/store/view.ts'
 import { installAutomation, waitForPaint } from './automation.ts'
@@ -65,51 +66,83 @@ connectExperiments({
  * the start page doesn't wait for it.
  */
 export async function boot(startBackend: () => BackendConnection): Promise<ComponentType> {
-  const urlParams = resolveInitialUrlParams()
-  if (urlParams.language !== null) overrideSettings({ language: urlParams.language })
-  const isStartOrSidePage = urlParams.progress || isStartPageUrl(urlParams)
-  // The side pages are the teacher page, the self-test and the progress page.
-  const isSidePage = isStartOrSidePage && (urlParams.teach || urlParams.test || urlParams.progress)
-  const isExerciseList = urlParams.exercises !== null && urlParams.exercise === null
+  const url = resolveInitialUrl()
+  const { route, language, view, present, embed } = url
+  if (language !== null) overrideSettings({ language })
+  setRoute(route)
   useMode.setState({
-    view: urlParams.view,
-    present: urlParams.present,
-    embed: urlParams.embed,
-    attached: urlParams.attached,
-    experiment: urlParams.experiment,
-    dropScreen: urlParams.application === 'new' && urlParams.shared === null,
-    course: urlParams.notes || urlParams.results || isSidePage || isExerciseList || urlParams.exam !== null,
+    view,
+    present,
+    embed,
+    experiment: route.page === 'experiment',
+    dropScreen: route.page === 'application' && route.name === 'new',
   })
-  // `marks` requests the gallery of diagram shapes.
-  if (urlParams.marks) {
-    await loadTexts(useSettings.getState().language)
-    return (await import('../../ui/drawing/shapes/gallery.tsx')).Gallery
-  }
-  const showPage = (): Promise<ComponentType> => {
-    if (urlParams.experiment) return showExperiment(urlParams, startBackend)
-    if (urlParams.notes) return showNotes()
-    if (urlParams.results || (urlParams.exam !== null && urlParams.shared !== null))
-      return showPractice(
-        startBackend,
-        async () => (await import('../../features/practice/ui/results/results-page.tsx')).ResultsPage,
-      )
-    if (urlParams.exam !== null)
-      return showPractice(
-        startBackend,
-        async () => (await import('../../features/practice/ui/exam/exam-page.tsx')).ExamPage,
-      )
-    if (isExerciseList)
-      return showPractice(
-        startBackend,
-        async () => (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
-      )
-    if (!isStartOrSidePage) return showCluster(urlParams, startBackend())
-    return isSidePage ? showSidePage(urlParams) : showStartPage(urlParams, startBackend)
-  }
-  const page = showPage()
+  const page = showPage(route, startBackend)
   const { app } = await loadTexts(useSettings.getState().language)
-  for (const problem of urlParams.errors) notify(formatUrlParamError(problem, app))
+  for (const problem of url.errors) notify(formatUrlParamError(problem, app))
   page.then(loadAutosave).then(({ startWarnings }) => startWarnings(), reportFailure)
+  return page
+}
+
+function showPage(route: Route, startBackend: () => BackendConnection): Promise<ComponentType> {
+  const { language } = useSettings.getState()
+  const showPractice = (page: Promise<ComponentType>): Promise<ComponentType> => {
+    // The backend reads the exercise titles.
+    connect(startBackend())
+    return showWithoutCluster(page, loadLazyTexts(language))
+  }
+  switch (route.page) {
+    case 'start':
+      return showStartPage(route.link, startBackend)
+    case 'experiment':
+      return showExperiment(route, startBackend)
+    case 'exercises':
+      return showPractice(
+        import('../../features/practice/ui/exercise/exercises-page.tsx').then(
+          ({ ExercisesPage }) => ExercisesPage,
+        ),
+      )
+    case 'exam':
+      return showPractice(
+        import('../../features/practice/ui/exam/exam-page.tsx').then(({ ExamPage }) => ExamPage),
+      )
+    case 'results':
+      return showPractice(
+        import('../../features/practice/ui/results/results-page.tsx').then(({ ResultsPage }) => ResultsPage),
+      )
+    case 'notes':
+      return showWithoutCluster(
+        import('../../features/lessons/ui/notes/notes-page.tsx').then(({ NotesPage }) => NotesPage),
+      )
+    case 'teach':
+      return showWithoutCluster(
+        import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage),
+        loadLazyTexts(language),
+      )
+    case 'test':
+      return showWithoutCluster(
+        import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage),
+        loadPathIndex(language),
+      )
+    case 'progress':
+      return showWithoutCluster(
+        import('../../ui/course/progress-page/progress-page.tsx').then(({ ProgressPage }) => ProgressPage),
+        loadPathIndex(language),
+      )
+    case 'gallery':
+      return showWithoutCluster(import('../../ui/drawing/shapes/gallery.tsx').then(({ Gallery }) => Gallery))
+    default:
+      return showCluster(route, startBackend())
+  }
+}
+
+/** Shows the page once its texts have loaded. */
+async function showWithoutCluster(
+  page: Promise<ComponentType>,
+  texts?: Promise<unknown>,
+): Promise<ComponentType> {
+  installAutomation(page.then(() => {}))
+  await texts
   return page
 }
 
@@ -119,54 +152,71 @@ const reportFailure = (error: unknown): void => notify(getErrorMessage(error))
  * Parses the URL. A single-file build with a bundled lesson opens that lesson, unless the URL specifies
  * something else.
  */
-function resolveInitialUrlParams(): PageUrlParams {
-  const query = new URLSearchParams(window.location.search)
-  const urlParams = parsePageUrl(window.location.search, window.location.hash)
-  const { notes, results, teach, test, progress } = urlParams
-  const namesOtherPage = notes || results || teach || test || progress
-  const isStartPage =
-    isStartPageUrl({ ...urlParams, embed: false }) && !namesOtherPage && urlParams.startLink === null
-  if (!hasPackedLesson || !isStartPage || query.has(START_PAGE_PARAM)) return urlParams
+function resolveInitialUrl(): PageUrl {
+  const { search, hash } = window.location
+  const query = new URLSearchParams(search)
+  const url = parsePageUrl(search, hash)
+  if (!hasPackedLesson || query.has(START_PAGE_PARAM)) return url
+  // Embedding alone would select the default scenario.
+  const { route } = parsePageUrl(
+    String(new URLSearchParams([...query].filter(([name]) => name !== 'embed'))),
+    hash,
+  )
+  if (route.page !== 'start' || route.link !== null) return url
   query.set('file', PACKED_LESSON)
   window.history.replaceState(null, '', buildPageUrl(query))
-  return { ...urlParams, file: PACKED_LESSON }
+  return { ...url, route: { page: 'file', path: PACKED_LESSON } }
 }
 
-async function showCluster(urlParams: PageUrlParams, connection: BackendConnection): Promise<ComponentType> {
+async function showCluster(route: ClusterRoute, connection: BackendConnection): Promise<ComponentType> {
   connect(connection)
-  const opened = urlParams.attached ? attach() : openFromUrl(urlParams).then(autosaveChanges)
+  const opened = openRoute(route).then(route.page === 'attached' ? null : autosaveChanges, reportOpenFailure)
   installAutomation(opened)
-  if (urlParams.attached) return loadApp(urlParams)
+  if (route.page === 'attached') return loadApp(route)
   void prefetchAfter(opened)
   window.addEventListener('popstate', openPastedLink)
   // Exercises get no drop handlers, which can't recognize an exercise until its files have loaded.
-  if (urlParams.exercise === null && urlParams.incident === null) installDropHandlers()
-  if (!urlParams.embed) recordProgress()
-  return loadApp(urlParams)
+  if (!isPracticeRoute(route)) installDropHandlers()
+  if (!useMode.getState().embed) recordProgress()
+  return loadApp(route)
+}
+
+function reportOpenFailure(error: unknown): never {
+  useView.setState({ disconnectReason: getErrorMessage(error) })
+  throw error
 }
 
 function autosaveChanges(): Promise<void> {
   const initialRevision = useSnapshot.getState().snapshot?.revision
-  return loadAutosave().then(({ startAutosave }) => startAutosave({ initialRevision }), reportFailure)
+  return loadAutosave().then(({ startAutosave }) => startAutosave(initialRevision), reportFailure)
 }
 
 /** Loads the page together with the view of its first frame, so that both appear at once. */
-async function loadApp(urlParams: PageUrlParams): Promise<ComponentType> {
+async function loadApp(route: Route): Promise<ComponentType> {
+  const { present, embed } = useMode.getState()
   const [{ App }] = await Promise.all([
     import('./app.tsx'),
-    loadFirstView(urlParams),
-    urlParams.present ? Presentation.load() : null,
+    loadFirstView(route),
+    present ? Presentation.load() : null,
     // If the dock arrived later, it would shrink the diagram, which would then animate to its new layout.
-    urlParams.scenario === 'lab' && !urlParams.embed ? loadLabComponents() : null,
+    getScenarioName(route) === 'lab' && !embed ? loadLabComponents() : null,
   ])
   return App
 }
 
-function loadFirstView({ view, scenario, incident, application }: PageUrlParams): Promise<unknown> {
-  if (incident !== null) return loadIncidentComponents()
-  const defaultView = scenario === 'lab' && application === null ? 'architecture' : 'application'
-  const { firstView = defaultView, firstDetailView = null } = findLesson(scenario ?? DEFAULT_SCENARIO) ?? {}
-  return (view ?? firstView) === 'architecture'
+/** The scenario that the route is likely to open. */
+function getScenarioName(route: Route): string {
+  if (route.page === 'application') return 'lab'
+  if (route.page === 'experiment' && 'scenario' in route.source) return route.source.scenario
+  return 'options' in route ? route.options.scenario : DEFAULT_SCENARIO
+}
+
+function loadFirstView(route: Route): Promise<unknown> {
+  if (route.page === 'incident') return loadIncidentComponents()
+  const scenario = getScenarioName(route)
+  const defaultView = scenario === 'lab' && route.page !== 'application' ? 'architecture' : 'application'
+  const { firstView = defaultView, firstDetailView = null } = findLesson(scenario) ?? {}
+  return (useMode.getState().view ?? firstView) === 'architecture'
     ? ArchitectureView.load()
     : loadApplicationView(firstDetailView)
 }
@@ -176,59 +226,23 @@ function loadFirstView({ view, scenario, incident, application }: PageUrlParams)
  * of a run in the diagram.
  */
 async function showExperiment(
-  urlParams: PageUrlParams,
+  route: Extract<Route, { page: 'experiment' }>,
   startBackend: () => BackendConnection,
 ): Promise<ComponentType> {
-  const { file, scenario } = urlParams
   const page = ExperimentPage.load()
   const opened = import('../../features/experiments/ui/navigation.ts').then(({ openStandaloneExperiment }) =>
-    openStandaloneExperiment(file === null ? { scenario: scenario ?? DEFAULT_SCENARIO } : { file }, () =>
-      connect(startBackend()),
-    ),
+    openStandaloneExperiment(route.source, () => connect(startBackend())),
   )
   installAutomation(Promise.all([opened, page]).then(() => {}))
   void prefetchAfter(opened)
   await page
-  return lazy(async () => ({ default: await loadApp(urlParams) }))
+  return lazy(async () => ({ default: await loadApp(route) }))
 }
 
-/** Shows the teacher's notes. The cluster runs in another window. */
-async function showNotes(): Promise<ComponentType> {
-  const page = import('../../features/lessons/ui/notes/notes-page.tsx')
-  installAutomation(page.then(() => {}))
-  return (await page).NotesPage
-}
-
-/** Shows a practice page, which needs the backend to read the exercise titles. */
-async function showPractice(
-  startBackend: () => BackendConnection,
-  load: () => Promise<ComponentType>,
-): Promise<ComponentType> {
-  const page = load()
-  connect(startBackend())
-  installAutomation(page.then(() => {}))
-  await loadLazyTexts(useSettings.getState().language)
-  return page
-}
-
-/**
- * Shows the progress page, the teacher page or the self-test page once all of its translations have loaded.
- */
-async function showSidePage({ teach, progress }: PageUrlParams): Promise<ComponentType> {
-  const { language } = useSettings.getState()
-  const loadPage = (): Promise<ComponentType> => {
-    if (teach) return import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage)
-    if (!progress) return import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
-    return import('../../ui/course/progress-page/progress-page.tsx').then(({ ProgressPage }) => ProgressPage)
-  }
-  const page = loadPage()
-  installAutomation(page.then(() => {}))
-  await (teach ? loadLazyTexts(language) : loadPathIndex(language))
-  return page
-}
+type StartLink = Extract<Route, { page: 'start' }>['link']
 
 async function showStartPage(
-  { startLink, embed }: PageUrlParams,
+  startLink: StartLink,
   startBackend: () => BackendConnection,
 ): Promise<ComponentType> {
   // The simulation starts while the page loads, so that the diagram's switches respond soon after the
@@ -237,14 +251,16 @@ async function showStartPage(
   const page = import('./start-page/start-page.tsx')
   // Wait for the titles, because replacing placeholder names with them later would shift the layout.
   const titles = loadPathIndex(useSettings.getState().language).catch(() => null)
-  if (!embed) installDropHandlers()
+  if (!useMode.getState().embed) installDropHandlers()
   window.addEventListener('hashchange', reloadForLink)
   // The page receives a session when the user accepts the offer to restore one.
   const opened =
     getPassedSession() === undefined ? openStartCluster(startLink) : restoreStartCluster(startLink)
-  const autosave = autosaveStartPage(opened)
-  // The start page works without it, and reports a cluster that failed to open below.
-  autosave.catch(() => {})
+  // The start page works without autosave, and reports a cluster that failed to open below.
+  opened
+    .then(loadAutosave)
+    .then(({ startAutosave }) => startAutosave())
+    .catch(() => {})
   const showLink = async (): Promise<void> => {
     await Promise.all([
       titles,
@@ -263,18 +279,17 @@ async function showStartPage(
     initialize() {
       window.removeEventListener('hashchange', reloadForLink)
       window.addEventListener('popstate', openPastedLink)
-      autosave.then(({ noteLabOpened }) => noteLabOpened(), reportFailure)
     },
   })
   return StartPage
 }
 
-async function openStartCluster(link: PageUrlParams['startLink']): Promise<void> {
+async function openStartCluster(link: StartLink): Promise<void> {
   if (link === null) await Promise.all([call('open', START_CLUSTER), call('play', {})])
   else await (await import('../../features/lessons/ui/course/link/open-link.ts')).openStartLink(link)
 }
 
-async function restoreStartCluster(link: PageUrlParams['startLink']): Promise<void> {
+async function restoreStartCluster(link: StartLink): Promise<void> {
   if (!(await restoreSession())) {
     useHasRunCommand.setState(false)
     return openStartCluster(link)
@@ -282,13 +297,6 @@ async function restoreStartCluster(link: PageUrlParams['startLink']): Promise<vo
   const { returnToQuestions } = await import('./start-page/start-page.tsx')
   await call('play', {})
   returnToQuestions()
-}
-
-async function autosaveStartPage(opened: Promise<void>): ReturnType<typeof loadAutosave> {
-  await opened
-  const autosave = await loadAutosave()
-  autosave.startAutosave({ onStartPage: true })
-  return autosave
 }
 
 /** The start page can't show a session, so it reloads when a shared link's fragment is added to the URL. */
@@ -302,17 +310,18 @@ function openPastedLink(): void {
   // The resilience report for the user's manifests has its own entries in the browser's history.
   if (useMode.getState().report && window.history.state !== null) return
   const { search, hash } = window.location
-  const urlParams = parsePageUrl(search, hash)
-  const isAnchor = urlParams.shared !== null && document.getElementById(urlParams.shared) !== null
+  const { route } = parsePageUrl(search, hash)
+  const shared = parseSharedFragment(hash)
+  const isAnchor = shared !== null && document.getElementById(shared) !== null
   if (isAnchor) return
   // The Lab may have replaced the start page without a reload, and the Back button must return there.
-  const isOtherPage = urlParams.exercise !== null || urlParams.incident !== null || isStartPageUrl(urlParams)
+  const isOtherPage = isPracticeRoute(route) || route.page === 'start'
   // A plain reload restores the saved session, whereas `reloadWith(null)` lets the shared link replace it.
-  if (isOtherPage) return urlParams.shared === null ? window.location.reload() : reloadWith(null)
-  if (urlParams.shared === null) return
-  openAndReport(toOpenOptions({ ...urlParams, position: null }, DEFAULT_SCENARIO))
-    .then(loadAutosave)
-    .then(({ noteLinkOpened }) => noteLinkOpened())
+  if (isOtherPage) return shared === null ? window.location.reload() : reloadWith(null)
+  if (shared === null) return
+  const options = { scenario: getScenarioName(route), shared }
+  openAndReport(options)
+    .then(() => setRoute({ page: 'session', options }))
     .catch((error: unknown) => {
       if (useView.getState().disconnectReason === null) notify(getErrorMessage(error))
     })
@@ -329,21 +338,21 @@ async function openAndReport(options: OpenOptions): Promise<void> {
  * Opens the exercise named in the URL. If the URL contains a student's result, it resumes from the student's
  * state.
  */
-async function openExercise(urlParams: PageUrlParams): Promise<void> {
+async function openExercise(route: PracticeRoute): Promise<void> {
   const { loadExerciseFiles } = await import('../../features/practice/ui/exercise/load-exercise-files.ts')
-  const filesPromise = loadExerciseFiles(urlParams)
+  const filesPromise = loadExerciseFiles(route)
   const componentsPromise = loadPracticeComponents()
   const files = await filesPromise
   if (files === null) {
     const { practiceTexts } = await import('../../ui/i18n/practice-texts.ts')
     const { exercise: texts } = practiceTexts[useSettings.getState().language]
-    throw new Error(texts.notFound(urlParams.exercise ?? ''))
+    throw new Error(texts.notFound(route.page === 'exercise' ? (route.exercise ?? '') : ''))
   }
   const text = await call('exercise', files)
   // Start reporting to the exam page before the user can type, because the exam must wait for typed commands.
   if (isExamTask) (await import('../../features/practice/ui/exam/task-messages.ts')).startTaskReporting()
-  const { scenario: _scenario, ...options } = toOpenOptions(urlParams, '')
-  const seed = urlParams.seed ?? urlParams.incident
+  const { options } = route
+  const seed = options.seed ?? (route.page === 'incident' ? route.number : null)
   const restoreOrOpen = async (): Promise<boolean> => {
     if (mayRestore() && (await restoreSession(files))) return true
     await openAndReport({
@@ -363,7 +372,7 @@ async function openExercise(urlParams: PageUrlParams): Promise<void> {
   if (text.incident !== null)
     markUrgent(waitForView(({ practice }) => practice === null || practice.incident !== null))
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
-  if (isRestored || urlParams.shared !== null) await call('play', { speed: 1, mode: 'real' })
+  if (isRestored || options.shared !== undefined) await call('play', { speed: 1, mode: 'real' })
   // Without an introduction, go straight to the first step. Incidents (troubleshooting exercises) are
   // excluded, because their first step's scripts inject the fault on their own schedule.
   else if (!hasIntroduction && text.incident === null) await call('openExercisePage', 1)
@@ -371,16 +380,11 @@ async function openExercise(urlParams: PageUrlParams): Promise<void> {
 
 /** Connects to the cluster that runs in this page's server, and mirrors it. */
 async function attach(): Promise<void> {
-  try {
-    if (isSingleFile) throw new Error((await loadTexts(useSettings.getState().language)).app.cannotAttach)
-    await call('open', {
-      scenario: 'lab',
-      attached: new URL('..', window.location.href).href.replace(/\/$/, ''),
-    })
-  } catch (error) {
-    useView.setState({ disconnectReason: getErrorMessage(error) })
-    throw error
-  }
+  if (isSingleFile) throw new Error((await loadTexts(useSettings.getState().language)).app.cannotAttach)
+  await call('open', {
+    scenario: 'lab',
+    attached: new URL('..', window.location.href).href.replace(/\/$/, ''),
+  })
 }
 
 /** Opens a file that is served with the page. On failure, shows the error and opens the Lab. */
@@ -398,54 +402,56 @@ async function openServedFile(path: string): Promise<void> {
   }
 }
 
-async function openFromUrl(urlParams: PageUrlParams): Promise<void> {
-  const isExercise = urlParams.exercise !== null || urlParams.incident !== null
-  if (!isExercise && mayRestore() && (await restoreSession())) return
-  if (urlParams.file !== null) return openServedFile(urlParams.file)
-  if (urlParams.draft !== null)
-    return (await import('../../features/authoring/ui/editing.ts')).resumeDraft(urlParams.draft)
-  if (isExercise)
-    return openExercise(urlParams).catch((error: unknown) => {
-      useView.setState({ disconnectReason: getErrorMessage(error) })
-      throw error
-    })
-  if (urlParams.application !== null && urlParams.shared === null)
-    return (await import('./user-application.ts')).openExampleByName(urlParams.application)
+async function openRoute(route: ClusterRoute): Promise<void> {
+  if (route.page === 'attached') return attach()
+  if (isPracticeRoute(route)) return openExercise(route)
+  if (mayRestore() && (await restoreSession())) return
+  switch (route.page) {
+    case 'file':
+      return openServedFile(route.path)
+    case 'draft':
+      return (await import('../../features/authoring/ui/editing.ts')).resumeDraft(route.id)
+    case 'application':
+      return (await import('./user-application.ts')).openExampleByName(route.name)
+    case 'session': {
+      // A shared session includes its position.
+      const { position: _position, ...options } = route.options
+      return openAndReport(options).catch((error: unknown) => openFallback(route.options, error))
+    }
+    case 'lab':
+      return openBuiltIn(route.options, null)
+    case 'lesson':
+      return openBuiltIn({ ...route.options, ...getResumePosition(route.options) }, route.task)
+  }
+}
+
+async function openBuiltIn(options: OpenOptions, task: string | null): Promise<void> {
+  const namesOnlyScenario = Object.keys(options).length === 1 && task === null
+  if (namesOnlyScenario) {
+    const missedQuestions = findMissedQuestions(options.scenario)
+    if (missedQuestions.length > 0) {
+      const hasStartedReview = await (await loadReview()).beginReview(missedQuestions, options.scenario)
+      if (hasStartedReview) return
+    }
+    // The precomputed frame appears without waiting for the simulation.
+    showFirstFrame(options.scenario)
+  }
   try {
-    // A shared session includes its position.
-    const effectiveParams = urlParams.shared === null ? urlParams : { ...urlParams, position: null }
-    const options = { ...toOpenOptions(effectiveParams, DEFAULT_SCENARIO), ...getResumePosition(urlParams) }
-    const namesOnlyScenario = Object.keys(options).length === 1 && urlParams.task === null
-    if (namesOnlyScenario) {
-      const missedQuestions = findMissedQuestions(urlParams)
-      if (missedQuestions.length > 0) {
-        const hasStartedReview = await (await loadReview()).beginReview(missedQuestions, options.scenario)
-        if (hasStartedReview) return
-      }
-      // The precomputed frame appears without waiting for the simulation.
-      showFirstFrame(options.scenario)
-    }
-    try {
-      await openAndReport(options)
-      if (urlParams.task !== null && urlParams.shared === null)
-        await (await import('../../features/lessons/ui/lesson/start-task.ts')).startTask(urlParams.task)
-    } catch (error) {
-      if (!(error instanceof CallRefused) || error.code === 'HostLost') throw error
-      await openFallback(options, urlParams.position, error.message)
-    }
+    await openAndReport(options)
+    if (task !== null) await (await import('../../features/lessons/ui/lesson/start-task.ts')).startTask(task)
   } catch (error) {
-    useView.setState({ disconnectReason: getErrorMessage(error) })
-    throw error
+    await openFallback(options, error)
   }
 }
 
 const loadReview = () => import('../../features/lessons/ui/review/review-session.ts')
 
 /**
- * Returns the IDs of the questions to review before the lesson in the URL. Presentations and embedded pages
- * skip the review.
+ * Returns the IDs of the questions to review before the lesson. Presentations and embedded pages skip the
+ * review.
  */
-function findMissedQuestions({ scenario, present, embed }: PageUrlParams): readonly string[] {
+function findMissedQuestions(scenario: string): readonly string[] {
+  const { present, embed } = useMode.getState()
   const stop = findLessonStop(scenario)
   return stop === undefined || present || embed ? [] : listReviewQuestions(useProgress.getState(), stop)
 }
@@ -454,10 +460,9 @@ function findMissedQuestions({ scenario, present, embed }: PageUrlParams): reado
  * Returns the learner's last position in the lesson. The result is empty for presentations and embedded
  * pages, and if the URL specifies a position or a different cluster.
  */
-function getResumePosition(urlParams: PageUrlParams): Pick<OpenOptions, 'position'> {
-  const { scenario, seed, nodes, etcd, position, shared, embed, present } = urlParams
-  const hasOverrides = [seed, nodes, etcd, position, shared].some((value) => value !== null)
-  if (scenario === null || embed || present || hasOverrides) return {}
+function getResumePosition({ scenario, ...overrides }: OpenOptions): Pick<OpenOptions, 'position'> {
+  const { present, embed } = useMode.getState()
+  if (embed || present || Object.keys(overrides).length > 0) return {}
   const lesson = findLesson(scenario)
   const lessonStep = lesson === undefined ? 1 : getResumeStep(lesson, useProgress.getState())
   const milestone = lesson?.lastMilestones[lessonStep - 1]
@@ -468,19 +473,17 @@ function getResumePosition(urlParams: PageUrlParams): Pick<OpenOptions, 'positio
  * Reports why the URL can't be opened, then opens the requested scenario if it exists, or else the default
  * one.
  */
-async function openFallback(
-  options: OpenOptions,
-  position: PageUrlParams['position'],
-  reason: string,
-): Promise<void> {
+async function openFallback(options: OpenOptions, error: unknown): Promise<void> {
+  if (!(error instanceof CallRefused) || error.code === 'HostLost') throw error
+  const { position } = options
   const { app } = await loadTexts(useSettings.getState().language)
   const names = (await call('scenarios')).map(({ name }) => name)
   const scenarioExists = names.includes(options.scenario)
   if (scenarioExists || options.shared !== undefined) {
-    notify(app.openFailed(reason))
+    notify(app.openFailed(error.message))
     const fallbackOptions = { scenario: scenarioExists ? options.scenario : DEFAULT_SCENARIO }
     // Even if the shared link is invalid, the lesson may still contain the requested step.
-    const keepsPosition = scenarioExists && options.shared !== undefined && position !== null
+    const keepsPosition = scenarioExists && options.shared !== undefined && position !== undefined
     await call('open', keepsPosition ? { ...fallbackOptions, position } : fallbackOptions).catch(() =>
       call('open', fallbackOptions),
     )

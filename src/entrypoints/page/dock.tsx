@@ -11,6 +11,7 @@ import type { Panel } from '../../ui/page/panels/shared/panel.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
 import { openDialog, openDrawerTab, useMode } from '../../ui/store/mode.ts'
 import { usePane } from '../../ui/store/pane.ts'
+import { useIsPage } from '../../ui/store/route.ts'
 import { showTools, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { Resizer } from './resizer.tsx'
@@ -29,8 +30,8 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const selectedTabId = useMode((mode) => mode.drawerTab)
   // Copying as a test is only offered in the Lab, because the test kit replays the user's actions on the
   // Lab's cluster.
-  const isLab = useView(({ scenario }) => scenario?.name === 'lab') && hasTools
-  const isRemoteCluster = useMode(({ attached }) => attached)
+  const runsLabCluster = useView(({ scenario }) => scenario?.name === 'lab') && hasTools
+  const isRemoteCluster = useIsPage('attached')
   const areToolsOpen = useSettings(({ tools }) => tools)
   const isToolsPane = usePane(({ pane }) => pane === 'tools')
   const isReplaying = useView(({ clock }) => clock.isReplay)
@@ -61,12 +62,12 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
           </svg>
           {kubectl.title}
         </b>
-        {isLab ? (
+        {runsLabCluster ? (
           <Button variant="quiet" size="small" className="dock-test" onClick={() => openDialog('test')}>
             {app.copyTest}
           </Button>
         ) : null}
-        {isLab && !isRemoteCluster ? (
+        {runsLabCluster && !isRemoteCluster ? (
           <Button
             size="small"
             className="dock-user-files"

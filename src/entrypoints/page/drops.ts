@@ -4,6 +4,7 @@
 
 import { create } from 'zustand'
 import { useMode } from '../../ui/store/mode.ts'
+import { getRoute } from '../../ui/store/route.ts'
 import { useView } from '../../ui/store/view.ts'
 
 /** `isOver` is true while files are being dragged over the page. */
@@ -14,9 +15,10 @@ export const useDrag = create(() => ({ isOver: false }))
  * pages ignore drops.
  */
 function shouldAcceptDrop({ dataTransfer }: DragEvent): boolean {
-  const { attached, embed, draft } = useMode.getState()
+  const { embed, draft } = useMode.getState()
   const { lesson, practice } = useView.getState()
-  const canReplaceSession = !attached && !embed && draft === null && lesson === null && practice === null
+  const canReplaceSession =
+    getRoute().page !== 'attached' && !embed && draft === null && lesson === null && practice === null
   return canReplaceSession && dataTransfer?.types.includes('Files') === true
 }
 

@@ -9,8 +9,9 @@ import { PageHeader } from '../../ui/page/header/page-header.tsx'
 import { usePresentEntry, useViewSection } from '../../ui/page/header/shared-entries.ts'
 import { usePractice } from '../../ui/store/exercise.ts'
 import { setAutoplay, useAutoplay } from '../../ui/store/lesson.ts'
-import { openDialog, setLab, useMode } from '../../ui/store/mode.ts'
-import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { openDialog, showLabTools, useMode } from '../../ui/store/mode.ts'
+import { useIsPage } from '../../ui/store/route.ts'
+import { useShowsLabTools } from '../../ui/store/use-shows-lab-tools.ts'
 import { getActiveLesson, useView } from '../../ui/store/view.ts'
 import { startOver } from './autosave/lazy.ts'
 import { LabBar } from './lab-components.ts'
@@ -33,12 +34,13 @@ export function Header() {
 function ClusterHeader() {
   const { app: texts, lesson: lessonTexts } = useTexts()
   const translate = useTranslate()
-  const { attached: isRemoteCluster, draft, dropScreen, experiment } = useMode()
+  const isRemoteCluster = useIsPage('attached')
+  const { draft, dropScreen, experiment } = useMode()
   const scenario = useView((view) => (dropScreen ? null : view.scenario))
   const hasLesson = useView(({ lesson }) => lesson !== null)
   const canAutoplay = useView((view) => (getActiveLesson(view)?.phase ?? 'end') !== 'end')
   const isAutoplaying = useAutoplay(({ isEnabled }) => isEnabled)
-  const showsLabTools = useIsLab()
+  const showsLabTools = useShowsLabTools()
   const editorEntry = useEditorEntry()
   const presentEntry = usePresentEntry()
   const views = useViewSection()
@@ -49,7 +51,7 @@ function ClusterHeader() {
   const actions = [
     hasLesson && {
       label: showsLabTools ? texts.lessonOnly : texts.takeToLab,
-      run: () => setLab(!showsLabTools),
+      run: () => showLabTools(!showsLabTools),
     },
     { label: texts.share, run: () => openDialog('share') },
     canEdit && editorEntry,

@@ -5,11 +5,13 @@ import { LazyUserFilesReport } from '../../features/lab/ui/user-files/lazy-repor
 import type { ApplicationReport, MachineOverrides } from '../../session/protocol/application-report.ts'
 import type { FolderFiles } from '../../session/protocol/calls.ts'
 import { loadLazyTexts } from '../../ui/i18n/load-texts.ts'
+import { parsePageUrl } from '../../ui/page/frame/page-url.ts'
 import { call } from '../../ui/store/backend.ts'
 import { CallRefused } from '../../ui/store/backend-connection.ts'
 import { getErrorMessage } from '../../ui/store/error-message.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { notify } from '../../ui/store/notices.ts'
+import { getRoute, setRoute } from '../../ui/store/route.ts'
 import { select } from '../../ui/store/selection.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { openUserFiles, useUserFiles } from '../../ui/store/user-files.ts'
@@ -32,6 +34,7 @@ export async function enterLab(application: string | null): Promise<void> {
   window.history[isInLab ? 'replaceState' : 'pushState'](null, '', `?${query}`)
   select(null)
   useMode.setState({ dropScreen: false, report: false, draft: null, dialog: null })
+  setRoute(parsePageUrl(window.location.search, '').route)
   showLab()
 }
 
@@ -76,7 +79,7 @@ export async function openFromScript(
   machineOptions: MachineOverrides = {},
 ): Promise<ApplicationReport> {
   // An attached page mirrors a served cluster, which it can't replace.
-  if (useMode.getState().attached)
+  if (getRoute().page === 'attached')
     throw new CallRefused({
       code: 'Attached',
       message: 'an attached page keeps its cluster: use kubectl apply',

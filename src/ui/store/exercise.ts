@@ -3,7 +3,7 @@
 
 import { create } from 'zustand'
 import type { ExerciseView, PracticeView } from '../../session/protocol/views.ts'
-import { parseIncidentId } from './incident-parameter.ts'
+import { getRoute } from './route.ts'
 import { useView } from './view.ts'
 
 export const useExerciseText = create<{ readonly text: ExerciseView | null }>(() => ({ text: null }))
@@ -21,13 +21,11 @@ const INITIAL_PRACTICE: PracticeView = {
 export const useHasIncident = (): boolean =>
   useExerciseText(({ text }) => text !== null && text.incident !== null)
 
-const URL_HAS_INCIDENT = parseIncidentId(globalThis.location?.search) !== null
-
 /** True during an incident, until it is over. */
 export const useIsIncident = (): boolean => {
-  // Fall back to the URL until the exercise text has loaded.
+  // Fall back to the route until the exercise text has loaded.
   const isIncident = useExerciseText(({ text }) =>
-    text === null ? URL_HAS_INCIDENT : text.incident !== null,
+    text === null ? getRoute().page === 'incident' : text.incident !== null,
   )
   const isOver = useView(({ practice }) => practice?.incident?.resolution != null)
   return isIncident && !isOver

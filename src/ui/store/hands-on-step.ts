@@ -12,8 +12,8 @@ import { prefersReducedMotion } from './reduced-motion.ts'
 import type { View } from './view.ts'
 import { getActiveLesson, useView } from './view.ts'
 
-const isSelfPaced = ({ present, embed, lab, draft }: Mode): boolean =>
-  !present && !embed && !lab && draft === null
+const isSelfPaced = ({ present, embed, wantsLabTools, draft }: Mode): boolean =>
+  !present && !embed && !wantsLabTools && draft === null
 
 export const isHandsOnEnabled = (): boolean =>
   isSelfPaced(useMode.getState()) && !useAutoplay.getState().isEnabled

@@ -6,7 +6,7 @@ import type { CallArguments } from '../../session/protocol/calls.ts'
 import type { QuestionText, ScenarioView } from '../../session/protocol/scenario.ts'
 import type { LessonView } from '../../session/protocol/views.ts'
 import { call, request } from './backend.ts'
-import { closeTerminal, setLab } from './mode.ts'
+import { closeTerminal, showLabTools } from './mode.ts'
 import { prefersReducedMotion } from './reduced-motion.ts'
 import { select } from './selection.ts'
 import { getActiveLesson, useView, waitForView } from './view.ts'
@@ -61,7 +61,7 @@ export function goBack(): void {
 
 /** Returns to the lesson after the user's own actions. */
 export function returnToLesson(): void {
-  setLab(false)
+  showLabTools(false)
   closeTerminal()
   handleContinue()
 }

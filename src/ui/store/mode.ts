@@ -19,10 +19,6 @@ export interface Mode {
   /** True in presentation mode. */
   readonly present: boolean
   readonly embed: boolean
-  /** True if the page is attached to a remote cluster that it shares with other clients. */
-  readonly attached: boolean
-  /** True on pages that have no cluster to act on, such as the teacher's notes. */
-  readonly course: boolean
   /** True while an experiment, or a replay of one of its runs, replaces the lesson. */
   readonly experiment: boolean
   /**
@@ -39,8 +35,8 @@ export interface Mode {
   readonly draft: string | null
   /** True while the drop screen for user files replaces the cluster view. */
   readonly dropScreen: boolean
-  /** True in the Lab, which shows the clock, the terminal and the Tools button. */
-  readonly lab: boolean
+  /** True if the user has asked for the Lab's clock, terminal and Tools button. See `useShowsLabTools`. */
+  readonly wantsLabTools: boolean
   /** True if the user has opened the terminal in a lesson or presentation, where it starts closed. */
   readonly isTerminalOpen: boolean
   /** Keystrokes that the terminal hasn't consumed yet, including `ENTER` and `BACKSPACE`. */
@@ -67,14 +63,12 @@ export interface Mode {
 export const useMode = create<Mode>(() => ({
   present: false,
   embed: false,
-  attached: false,
-  course: false,
   experiment: false,
   report: false,
   review: false,
   draft: null,
   dropScreen: false,
-  lab: false,
+  wantsLabTools: false,
   isTerminalOpen: false,
   bufferedKeys: '',
   suggestedLine: null,
@@ -88,7 +82,7 @@ export const useMode = create<Mode>(() => ({
   focusRequest: null,
 }))
 
-export const setLab = (lab: boolean): void => useMode.setState({ lab })
+export const showLabTools = (wantsLabTools: boolean): void => useMode.setState({ wantsLabTools })
 export const setPresent = (present: boolean): void => useMode.setState({ present, blank: false })
 export const openDialog = (dialog: string | null): void => useMode.setState({ dialog })
 
@@ -101,7 +95,7 @@ export function closeDialog(dialog: string): void {
 export function openDrawerTab(panel: string, options: { readonly focus: boolean }): void {
   if (!useSettings.getState().tools) showTools(true)
   useMode.setState(({ focusRequest }) => ({
-    lab: true,
+    wantsLabTools: true,
     drawerTab: panel,
     ...(options.focus ? { focusRequest: { panel, count: (focusRequest?.count ?? 0) + 1 } } : {}),
   }))
@@ -111,8 +105,8 @@ export function openDrawerTab(panel: string, options: { readonly focus: boolean 
 export function openTerminal(): void {
   const isInLesson = mayHaveLesson(useView.getState())
   showPane('terminal')
-  useMode.setState(({ isTerminalOpen, present, lab, focusRequest }) => ({
-    isTerminalOpen: isTerminalOpen || present || (isInLesson && !lab),
+  useMode.setState(({ isTerminalOpen, present, wantsLabTools, focusRequest }) => ({
+    isTerminalOpen: isTerminalOpen || present || (isInLesson && !wantsLabTools),
     focusRequest: { panel: 'kubectl', count: (focusRequest?.count ?? 0) + 1 },
   }))
 }

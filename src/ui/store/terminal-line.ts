@@ -3,6 +3,7 @@
 
 import { useExerciseText } from './exercise.ts'
 import { useMode } from './mode.ts'
+import { getRoute, hasCluster } from './route.ts'
 import { useView } from './view.ts'
 
 /**
@@ -21,8 +22,8 @@ export const findTerminalField = (): HTMLElement | null =>
   document.querySelector('[data-panel="kubectl"] [data-autofocus]')
 
 export function getTerminalLineState(): LineState {
-  const { embed, course, blank, dropScreen, bufferedKeys } = useMode.getState()
-  if (embed || course || blank || dropScreen) return 'none'
+  const { embed, blank, dropScreen, bufferedKeys } = useMode.getState()
+  if (embed || !hasCluster(getRoute()) || blank || dropScreen) return 'none'
   // Exercises always count as typing, so that keys don't trigger playback shortcuts. Check both stores,
   // because the first frame may arrive before the exercise text.
   const isExercise = useExerciseText.getState().text !== null || useView.getState().practice !== null

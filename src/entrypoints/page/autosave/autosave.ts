@@ -6,7 +6,7 @@ import { useAttempt } from '../../../features/practice/ui/exercise/help-usage.ts
 import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import type { Snapshot } from '../../../session/protocol/snapshot.ts'
 import { loadTexts } from '../../../ui/i18n/load-texts.ts'
-import { isStartPageUrl, parsePageUrl, START_CLUSTER } from '../../../ui/page/frame/page-url.ts'
+import { parsePageUrl } from '../../../ui/page/frame/page-url.ts'
 import { notifyReplayMismatch } from '../../../ui/page/frame/replay-notice.ts'
 import { call, useHasRunCommand, useSnapshot } from '../../../ui/store/backend.ts'
 import { discardDrafts } from '../../../ui/store/editor-drafts.ts'
@@ -15,6 +15,8 @@ import { useFiles } from '../../../ui/store/files.ts'
 import { useMode } from '../../../ui/store/mode.ts'
 import { notify, showNotice } from '../../../ui/store/notices.ts'
 import { getPassedSession, isRevisit, RESUME_FRAGMENT, reloadWith } from '../../../ui/store/page-load.ts'
+import type { Route } from '../../../ui/store/route.ts'
+import { getRoute, useRoute } from '../../../ui/store/route.ts'
 import { useSettings } from '../../../ui/store/settings.ts'
 import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.ts'
 import { useView } from '../../../ui/store/view.ts'
@@ -32,6 +34,8 @@ import {
   removeDamagedSessions,
   saveSession,
 } from './saved-sessions.ts'
+import type { SavingRule } from './saving-rules.ts'
+import { SAVING_RULES } from './saving-rules.ts'
 import { currentAutosaveTexts } from './texts.ts'
 
 let initialFragment = window.location.hash
@@ -41,26 +45,19 @@ let wasRestored = false
 let hasUnsavedWork = false
 let lastSavedSnapshot: Snapshot | null = null
 
-interface AutosaveOptions {
-  /** The snapshot revision right after the URL was opened, used to detect changes. */
-  readonly initialRevision?: string | undefined
-  /**
-   * The start page always opens as its URL describes it, so it offers a saved session instead of restoring it.
-   * Only typed commands count as work there.
-   */
-  readonly onStartPage?: boolean
-}
+/** The snapshot revision right after the URL was opened, used to detect changes. */
+let initialRevision: string | undefined
 
-let options: AutosaveOptions = {}
+const getRule = (route = getRoute()): SavingRule => SAVING_RULES[route.page]
+
+const savesOnlyTypedCommands = (): boolean => getRule().work === 'typed-commands'
 
 /** An exam saves its own progress, and an embedded page always starts from its URL. */
-const usesStorage = (): boolean => !isExamTask && !useMode.getState().embed
+const usesStorage = (): boolean => getRule().work !== 'nothing' && !isExamTask && !useMode.getState().embed
 
-const isStartPage = (): boolean => isStartPageUrl(parsePageUrl(window.location.search, window.location.hash))
-
-/** The start page and a lesson draft also run a session of the kind `lab`. */
-const isLab = (): boolean =>
-  useSnapshot.getState().snapshot?.kind === 'lab' && useMode.getState().draft === null && !options.onStartPage
+/** A lesson draft also runs a session of the kind `lab`. */
+const holdsLab = (): boolean =>
+  getRule().holdsLab && useSnapshot.getState().snapshot?.kind === 'lab' && useMode.getState().draft === null
 
 function replaceFragment(fragment: string): string {
   const url = new URL(window.location.href)
@@ -85,10 +82,8 @@ function takeSavedSession(): SavedSession | null {
 
 /** If the worker rejects the other timelines, opens the current one alone and says so. */
 async function openSavedSession({ text, timelines }: SavedSession, exercise: OpenOptions['exercise']) {
-  const openOptions: OpenOptions =
-    exercise === undefined
-      ? { ...(isStartPage() ? START_CLUSTER : { scenario: 'file' }), history: text }
-      : { scenario: 'exercise', exercise, shared: text }
+  const content = exercise === undefined ? { history: text } : { exercise, shared: text }
+  const openOptions: OpenOptions = { ...getRule().reopensWith, ...content }
   try {
     return await call('open', { ...openOptions, timelines })
   } catch (error) {
@@ -144,20 +139,21 @@ async function announceRestored(message: string): Promise<void> {
 const showsOtherContent = ({ experiment, report, review, draft, dropScreen } = useMode.getState()): boolean =>
   experiment || report || review || draft !== null || dropScreen
 
-/** The page is about to reload if it has passed a session on, or if the Back button has led to the start page. */
+/** The page is about to reload if it has passed a session on, or if Back has led to the page that it replaced. */
 function isSuspended(): boolean {
-  const isAboutToReload = getPassedSession() !== undefined || (isStartPage() && !options.onStartPage)
-  return showsOtherContent() || isAboutToReload
+  const { route } = parsePageUrl(window.location.search, window.location.hash)
+  const hasGoneBack = getRule(route).work === 'typed-commands' && !savesOnlyTypedCommands()
+  return showsOtherContent() || getPassedSession() !== undefined || hasGoneBack
 }
 
 /**
  * True if the session is worth saving, because the URL and the course progress alone would not restore it.
  */
 function hasWork({ kind, revision, timelines }: Snapshot): boolean {
-  if (options.onStartPage) return useHasRunCommand.getState()
+  if (savesOnlyTypedCommands()) return useHasRunCommand.getState()
   if (kind === 'exercise' || Object.keys(useFiles.getState().userFiles).length > 0) return true
   if (kind === 'lesson') return useHasRunCommand.getState()
-  return timelines !== undefined || wasRestored || revision !== options.initialRevision
+  return timelines !== undefined || wasRestored || revision !== initialRevision
 }
 
 const toSavedSession = (snapshot: Snapshot, text: string, isUnchanged: boolean): SavedSession => ({
@@ -185,26 +181,27 @@ function save(): void {
   const previous = lastSavedSnapshot ?? snapshot
   lastSavedSnapshot = snapshot
   const isNewSession = previous.sessionNumber !== snapshot.sessionNumber
-  // The start page resets its cluster without a page load.
-  if (isNewSession && options.onStartPage) useHasRunCommand.setState(false)
+  // A cluster that is reset without a page load has no typed commands.
+  if (isNewSession && savesOnlyTypedCommands()) useHasRunCommand.setState(false)
   const isReplacement = isNewSession && !hasSameCommands(previous.text ?? '', snapshot.text)
   const hasNewAction = !isNewSession && previous.revision !== snapshot.revision
   const wasUnchanged = latestSession?.isUnchanged ?? true
   const session = toSavedSession(snapshot, snapshot.text, isReplacement || (wasUnchanged && !hasNewAction))
   const isWorthSaving = hasWork(snapshot)
-  // Without work, the start page recovers from its URL, which may name a step of a walkthrough.
-  latestSession = options.onStartPage && !isWorthSaving ? null : session
+  // Without work, such a page recovers from its URL, which may name a step of a walkthrough.
+  latestSession = savesOnlyTypedCommands() && !isWorthSaving ? null : session
   hasUnsavedWork = false
   if (!usesStorage()) return
   trackWork(isWorthSaving ? session : null, isReplacement)
-  if (isWorthSaving) hasUnsavedWork = !saveSession(session, isLab())
+  if (isWorthSaving) hasUnsavedWork = !saveSession(session, holdsLab())
   else forgetSession()
 }
 
 /** Returns the saved session that this page load has replaced, if any. */
 function findReplacedSession(): SavedSession | null {
-  if (initialFragment !== '' && !options.onStartPage) return peekSessionIgnoringFragment() ?? loadLastLab()
-  return peekSession() ?? (isLab() ? loadLastLab() : null)
+  if (initialFragment !== '' && !savesOnlyTypedCommands())
+    return peekSessionIgnoringFragment() ?? loadLastLab()
+  return peekSession() ?? (holdsLab() ? loadLastLab() : null)
 }
 
 /** Saves the session for the page's URL, and offers to restore the one that was saved there before. */
@@ -217,9 +214,12 @@ function saveFirstSnapshot(): void {
   save()
 }
 
-/** Saves the session now and after every change. */
-export function startAutosave(autosaveOptions: AutosaveOptions = {}): void {
-  options = autosaveOptions
+/**
+ * Saves the session now and after every change.
+ * @param openedRevision the revision of the snapshot that the URL has opened
+ */
+export function startAutosave(openedRevision?: string): void {
+  initialRevision = openedRevision
   if (usesStorage()) {
     if (removeDamagedSessions()) notify(currentAutosaveTexts().damagedSession)
     // An offer to restore a session outlives a reload.
@@ -231,14 +231,17 @@ export function startAutosave(autosaveOptions: AutosaveOptions = {}): void {
   useMode.subscribe((_, previous) => {
     if (showsOtherContent(previous)) save()
   })
+  useRoute.subscribe((_, previous) => followRoute(previous.route))
   // The URL may have changed since the last snapshot.
   window.addEventListener('pagehide', save)
   confirmBeforeLosingWork()
 }
 
-/** Call this when the Lab has replaced the start page without a page load. */
-export function noteLabOpened(): void {
-  options = {}
+/** Starts afresh if a page with another rule has replaced the previous one without a page load. */
+function followRoute(previous: Route): void {
+  initialFragment = window.location.hash
+  if (getRule(previous).work === getRule().work) return
+  initialRevision = undefined
   wasRestored = false
   latestSession = null
   saveFirstSnapshot()
@@ -246,8 +249,8 @@ export function noteLabOpened(): void {
 
 /** Source files are never stored, because they may contain secrets. */
 function hasUnappliedSources(): boolean {
-  // The start page has no way to reopen or discard them.
-  if (options.onStartPage) return false
+  // Such a page has no way to reopen or discard them.
+  if (savesOnlyTypedCommands()) return false
   const application = getUserApplication()
   if (application !== null && application.files !== application.appliedFiles) return true
   return Object.values(useUserFiles.getState().pendingFiles?.files ?? {}).some((content) => content !== '')
@@ -260,7 +263,7 @@ function hasUnappliedSources(): boolean {
 function hasWorkInTab(): boolean {
   const { snapshot } = useSnapshot.getState()
   if (snapshot === null || !usesStorage() || isSuspended()) return false
-  if (isLab()) return hasWork(snapshot)
+  if (holdsLab()) return hasWork(snapshot)
   return snapshot.kind === 'exercise' && useHasRunCommand.getState()
 }
 
@@ -283,11 +286,6 @@ function confirmBeforeLosingWork(): void {
     staysInTab = false
     if (isAtRisk && getPassedSession() === undefined) event.preventDefault()
   })
-}
-
-/** Call this when a share link has replaced the session without a page load. */
-export function noteLinkOpened(): void {
-  initialFragment = window.location.hash
 }
 
 /**

@@ -186,9 +186,9 @@ function dropLastReplacedSession(): boolean {
 }
 
 /** Saves the session for the page's URL. Returns false if storage is blocked or full. */
-export function saveSession(session: SavedSession, isLab: boolean): boolean {
+export function saveSession(session: SavedSession, isLastLab: boolean): boolean {
   while (!writeStored(currentKey, session, AREA)) if (!dropLastReplacedSession()) return false
-  if (isLab) writeStored(LAST_LAB_KEY, currentKey, AREA)
+  if (isLastLab) writeStored(LAST_LAB_KEY, currentKey, AREA)
   else forgetAsLastLab()
   const others = readIndex().filter(isOtherPage)
   return writeIndex([[window.location.href, currentKey], ...others.slice(0, MAX_SESSIONS - 1)])

@@ -28,6 +28,7 @@ import { useExerciseText, useIsIncident } from '../../../ui/store/exercise.ts'
 import { explainCommand } from '../../../ui/store/explain.ts'
 import { findNextMoment, floorToTenths, selectUpcomingLines } from '../../../ui/store/log-moments.ts'
 import { openTerminal, useMode } from '../../../ui/store/mode.ts'
+import { useIsPage } from '../../../ui/store/route.ts'
 import { useTerminal } from '../../../ui/store/terminal.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { walkthroughTexts } from '../../../ui/views/architecture/walkthrough/texts.ts'
@@ -95,7 +96,7 @@ function ForecastSlide() {
   const now = useView(({ clock }) => floorToTenths(clock.now))
   const hasLesson = useView(({ lesson }) => lesson !== null)
   const hasTraffic = useView(({ views }) => Object.keys(views.serviceRequests?.services ?? {}).length > 0)
-  const isShared = useMode(({ attached }) => attached)
+  const isShared = useIsPage('attached')
   const { offers, next: offer } = useStartOffers()
   const typedCommandButton = useTypedCommandButton()
   // If the presenter only mistyped a command, the forecast would reveal the rest of the lesson.

@@ -21,6 +21,7 @@ import { useSlideNotes } from '../../../ui/page/speaker-notes/use-notes.ts'
 import { request } from '../../../ui/store/backend.ts'
 import { closeExplanation, isReplay } from '../../../ui/store/explain.ts'
 import { closeTerminal } from '../../../ui/store/mode.ts'
+import { useIsPage } from '../../../ui/store/route.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { performAction } from '../../../ui/views/architecture/walkthrough/actions.ts'
 import {
@@ -154,7 +155,8 @@ function LeadOn({ action }: Outline) {
   const { next } = useOffers()
   const hasLesson = useView(({ lesson }) => lesson !== null)
   const isPracticing = useView(({ practice }) => practice !== null)
-  const isReplayingInLab = useView((view) => isReplay(view) && view.scenario?.name !== 'shop')
+  const isStartPage = useIsPage('start')
+  const isReplayingInLab = useView(isReplay) && !isStartPage
   if (hasLesson) return <BackToLesson isNext />
   if (isPracticing) return <NextButton onClick={closeExplanation}>{backToExercise}</NextButton>
   // The other actions only suggest what to try next, and would lead in a circle.

@@ -171,7 +171,7 @@ async function openDraft(draft: Draft, selectedIndex = INTRODUCTION_INDEX): Prom
   select(null)
   closeTerminal()
   useEditorStore.setState({ ...INITIAL_STATE, draft, selectedIndex, isStored: storeDraft(draft) })
-  useMode.setState({ draft: draft.id, lab: false, view: null, present: false })
+  useMode.setState({ draft: draft.id, wantsLabTools: false, view: null, present: false })
   window.history.replaceState(null, '', buildLocalizedUrl({ draft: draft.id }))
   await replay(draft)
 }
@@ -301,7 +301,7 @@ export async function playDraft(): Promise<void> {
   loadedScript = null
   await call('open', { scenario: 'file', file })
   closeTerminal()
-  useMode.setState({ draft: null, lab: false, view: null })
+  useMode.setState({ draft: null, wantsLabTools: false, view: null })
   // If the lesson is too long for a link, keep the draft's URL.
   const link = await call('writeDraft', { draft: lesson, as: 'link' }).catch(() => null)
   if (link !== null)

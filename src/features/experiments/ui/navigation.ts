@@ -12,6 +12,7 @@ import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import { openEtcdLog } from '../../../ui/store/etcd-log.ts'
 import { closeTerminal, useMode } from '../../../ui/store/mode.ts'
 import { notify } from '../../../ui/store/notices.ts'
+import { getRoute } from '../../../ui/store/route.ts'
 import { select } from '../../../ui/store/selection.ts'
 import { useView } from '../../../ui/store/view.ts'
 import type { ExperimentRuns } from './experiment-runs.ts'
@@ -88,14 +89,14 @@ export function openStandaloneExperiment(origin: Origin, connect: () => void): P
 /** Opens the experiment of the lesson that the page shows. */
 export function openFromLesson(): Promise<void> {
   const scenario = useView.getState().scenario?.name ?? ''
-  const path = new URLSearchParams(window.location.search).get('file')
+  const route = getRoute()
   replaceHistoryState('lesson')
   pushHistoryState('chart')
   useExperiment.setState({ ...CLOSED, lessonUrl: window.location.href })
   useMode.setState({ experiment: true })
   return loadExperiment(async () => {
     const file = await call('scenarioSource')
-    const fileOrigin = path === null ? null : { file: path }
+    const fileOrigin = route.page === 'file' ? { file: route.path } : null
     useExperiment.setState({ origin: file === null ? { scenario } : fileOrigin })
     return file === null ? { scenario } : { file }
   })
@@ -105,7 +106,7 @@ export function openFromLesson(): Promise<void> {
 function resetPanels(): void {
   select(null)
   closeTerminal()
-  useMode.setState({ lab: false, view: null, etcdLog: null, dialog: null })
+  useMode.setState({ wantsLabTools: false, view: null, etcdLog: null, dialog: null })
 }
 
 export async function returnToLesson(): Promise<void> {

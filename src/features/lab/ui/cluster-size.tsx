@@ -14,6 +14,7 @@ import { CONTROL_PLANE_COUNTS, ETCD_SIZES } from '../../../ui/page/frame/page-ur
 import { request } from '../../../ui/store/backend.ts'
 import { addNode } from '../../../ui/store/inject-fault.ts'
 import { useMode } from '../../../ui/store/mode.ts'
+import { useIsPage } from '../../../ui/store/route.ts'
 import { useUserApplication } from '../../../ui/store/user-files.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { ChangeMachinesForm } from './user-files/machine-choice.tsx'
@@ -34,7 +35,7 @@ export function ClusterSize() {
     close()
   }
   // True if the page displays a simulation that runs in an external process.
-  const isAttached = useMode(({ attached }) => attached)
+  const isAttached = useIsPage('attached')
   const isBehind = useView(({ clock }) => clock.isBehind === true)
   return (
     <div className="cluster-size">

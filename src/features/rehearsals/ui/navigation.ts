@@ -63,7 +63,7 @@ export const useReport = create<ReportState>(() => CLOSED_STATE)
 interface SuspendedCluster {
   readonly wasPlaying: boolean
   readonly hasFiles: boolean
-  readonly mode: Pick<Mode, 'lab' | 'view'>
+  readonly mode: Pick<Mode, 'wantsLabTools' | 'view'>
   /** The exported history, or null while the cluster is still loaded in the page's simulation. */
   history: OpenOptions | null
 }
@@ -135,12 +135,12 @@ const isSameSource = (a: RehearsalSource, b: RehearsalSource): boolean =>
 /** Pauses the user's cluster and starts rehearsing it. Does nothing if a report is already open. */
 export async function startReport(): Promise<void> {
   if (suspendedCluster !== null) return
-  const { lab, view } = useMode.getState()
+  const { wantsLabTools, view } = useMode.getState()
   const wasPlaying = useView.getState().clock.playing
   const userCluster: SuspendedCluster = {
     wasPlaying,
     hasFiles: getUserApplication() !== null,
-    mode: { lab, view },
+    mode: { wantsLabTools, view },
     history: null,
   }
   suspendedCluster = userCluster
@@ -212,7 +212,7 @@ export async function openReplay(moment: ReplayPoint, label: string): Promise<vo
   try {
     userCluster.history ??= await exportSession()
     if (!isCurrent()) return
-    resetWorkspace({ lab: true, view: 'application' })
+    resetWorkspace({ wantsLabTools: true, view: 'application' })
     const { replay } = await call('open', { scenario: 'file', history: session.run.serializeHistory(moment) })
     if (!isCurrent()) return
     pushBrowserHistoryEntry('rehearsal')

@@ -1,24 +1,23 @@
 // Determines the current part of the learning path and the current stop (a lesson, exercise or incident on
 // the path).
 
-import { parseIncidentId } from '../../store/incident-parameter.ts'
 import { useMode } from '../../store/mode.ts'
+import { getRoute } from '../../store/route.ts'
 import { useView } from '../../store/view.ts'
 import { findNextActivity } from './activity.ts'
 import type { PathPart, PathStop } from './path.ts'
 import { BUILT_IN_EXERCISES, findIncidentStop, findLessonStop, findStop, PARTS, partOf } from './path.ts'
 import { useProgress } from './progress-store.ts'
 
-export function findStopInUrl(): PathStop | undefined {
-  const query = new URLSearchParams(globalThis.location?.search)
-  const incident = parseIncidentId(String(query))
-  if (incident !== null) return findIncidentStop(incident)
-  const exercise = query.get('exercise')
-  if (exercise === null) return findLessonStop(query.get('scenario'))
-  const folder = query.get('exercises')
-  const exercisePath = (folder === null ? exercise : `${folder}/${exercise}`).replace(/\/+$/, '')
+export function findStopOfRoute(): PathStop | undefined {
+  const route = getRoute()
+  if (route.page === 'incident') return findIncidentStop(route)
+  if (route.page === 'lesson') return findLessonStop(route.options.scenario)
+  if (route.page === 'experiment' && 'scenario' in route.source) return findLessonStop(route.source.scenario)
+  if (route.page !== 'exercise') return undefined
+  const path = route.exercises === null ? route.exercise : `${route.exercises}/${route.exercise}`
   const prefix = `${BUILT_IN_EXERCISES}/`
-  return exercisePath.startsWith(prefix) ? findStop(exercisePath.slice(prefix.length)) : undefined
+  return path?.startsWith(prefix) ? findStop(path.slice(prefix.length)) : undefined
 }
 
 /** The stop that the page shows. Undefined in the lab, in other exercises and lessons, and on pages without a cluster. */
@@ -30,7 +29,7 @@ export function useVisibleStop(): PathStop | undefined {
   const lesson = useView(({ scenario, lesson }) =>
     lesson === null || scenario?.hasSteps === true ? null : scenario?.name,
   )
-  const urlStop = findStopInUrl()
+  const urlStop = findStopOfRoute()
   if (urlStop !== undefined && (urlStop.kind !== 'lesson' || isExperimentOrReview || shouldUseUrl))
     return urlStop
   return findLessonStop(lesson)
@@ -39,7 +38,7 @@ export function useVisibleStop(): PathStop | undefined {
 /** True for a lesson that isn't part of the course, such as a teacher's. The page then leaves out the learning path. */
 export function useIsCustomLesson(): boolean {
   return useView(({ scenario, lesson }) => {
-    if (scenario === null) return new URLSearchParams(globalThis.location?.search).has('file')
+    if (scenario === null) return getRoute().page === 'file'
     return lesson !== null && (scenario.hasSteps === true || findLessonStop(scenario.name) === undefined)
   })
 }

@@ -3,7 +3,7 @@
 
 import { useMode } from '../../store/mode.ts'
 import { useView } from '../../store/view.ts'
-import { findStopInUrl } from './current-stop.ts'
+import { findStopOfRoute } from './current-stop.ts'
 import { withLessonChange } from './lesson-progress.ts'
 import { withLastStop } from './progress.ts'
 import { updateProgress } from './progress-store.ts'
@@ -21,7 +21,7 @@ export const markSolutionRevealed = (id: string): void => {
 }
 
 export function recordProgress(): void {
-  const stop = findStopInUrl()
+  const stop = findStopOfRoute()
   if (stop !== undefined && stop.kind !== 'lesson') updateProgress((progress) => withLastStop(progress, stop))
   useView.subscribe(({ lesson, scenario }, previousView) => {
     if (lesson === null || scenario === null) return

@@ -12,7 +12,7 @@ import { toggleFault, useHandsOnStep } from '../../store/hands-on-step.ts'
 import { useMode } from '../../store/mode.ts'
 import { notify } from '../../store/notices.ts'
 import { select } from '../../store/selection.ts'
-import { useIsLab } from '../../store/use-is-lab.ts'
+import { useShowsLabTools } from '../../store/use-shows-lab-tools.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 
@@ -58,7 +58,7 @@ export function useHasSwitches(): boolean {
   const isEditingDraft = useMode(({ draft }) => draft !== null)
   const isPowerSwitchStep = useHandsOnStep()?.form === 'switch'
   const isCustomLesson = useIsCustomLesson()
-  return useIsLab() || isCustomLesson || isOffScript || isEditingDraft || isPowerSwitchStep
+  return useShowsLabTools() || isCustomLesson || isOffScript || isEditingDraft || isPowerSwitchStep
 }
 
 export const powerAnchor = (host: string): string => `power ${host}`

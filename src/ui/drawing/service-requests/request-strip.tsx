@@ -48,7 +48,7 @@ export function useHasRequests(): boolean {
 
 export function RequestStrip({ isCompact = false }: { readonly isCompact?: boolean }) {
   // The Lab shows requests on the timeline, and a review shows only one point in time.
-  const isHidden = useMode(({ lab, review }) => lab || review)
+  const isHidden = useMode(({ wantsLabTools, review }) => wantsLabTools || review)
   return useHasRequests() && !isHidden ? <Strip size={isCompact ? 'compact' : 'normal'} /> : null
 }
 

@@ -11,7 +11,7 @@ import { useClockFormatter } from '../../design/time-formatters.ts'
 import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { request } from '../../store/backend.ts'
 import { getLineEndTime } from '../../store/log-moments.ts'
-import { useMode } from '../../store/mode.ts'
+import { useIsPage } from '../../store/route.ts'
 import { requestCause, select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { ExplainButton, useCanExplain } from '../panels/kubectl/explain-button.tsx'
@@ -179,7 +179,7 @@ function ReplayButton({ line }: { readonly line: LogLine }) {
   const texts = useLazyTexts().column
   // Replay is unavailable in a cluster shared through `vitrine serve`, which has a single history, and in a
   // challenge or exercise, which is graded on its own branch.
-  const isSharedCluster = useMode(({ attached }) => attached)
+  const isSharedCluster = useIsPage('attached')
   const hasTask = useView(({ lesson, practice }) => lesson?.challenge != null || practice !== null)
   const canReplay = line.actor === 'you' && line.action?.isRejected === false && !isSharedCluster && !hasTask
   return canReplay ? (

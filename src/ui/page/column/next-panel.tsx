@@ -9,7 +9,7 @@ import { Sentence } from '../../design/sentence.tsx'
 import { useClockFormatter } from '../../design/time-formatters.ts'
 import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { floorToTenths, selectUpcomingLines } from '../../store/log-moments.ts'
-import { useMode } from '../../store/mode.ts'
+import { useIsPage } from '../../store/route.ts'
 import { useView } from '../../store/view.ts'
 import { ActorChip } from './actor-chip.tsx'
 import { useNextActionAt } from './backend-queries.ts'
@@ -40,7 +40,7 @@ export function NextPanel({
   const texts = useLazyTexts().column
   const now = useView(({ clock }) => floorToTenths(clock.now))
   // Time can't be skipped if the page is attached to a cluster in `vitrine serve`, which other clients share.
-  const isSharedCluster = useMode(({ attached }) => attached)
+  const isSharedCluster = useIsPage('attached')
   const lines = selectUpcomingLines(view.next, now).slice(0, maxLines)
   // Right after a skip, the forecast is stale and still lists events that are now in the past.
   const isForecastReady = view.isComplete && !view.next.some(({ at }) => at <= now)
@@ -88,7 +88,7 @@ function SuggestedAction({ view: { suggestions, isComplete }, problems, isUntouc
   const texts = useLazyTexts().column
   const formatClock = useClockFormatter()
   const nextActionAt = useNextActionAt()
-  const isSharedCluster = useMode(({ attached }) => attached)
+  const isSharedCluster = useIsPage('attached')
   const [suggestion] = suggestions
   const hasSuggestion = problems?.length === 0 && suggestion !== undefined && nextActionAt === undefined
   // Simulating ten minutes of client traffic takes seconds, so show a suggestion without waiting for the

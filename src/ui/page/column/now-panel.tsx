@@ -14,6 +14,7 @@ import { useLazyTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { useMode } from '../../store/mode.ts'
 import { openPacketView } from '../../store/packet-choice.ts'
 import { openReport } from '../../store/rehearsals.ts'
+import { useIsPage } from '../../store/route.ts'
 import { useUserApplication } from '../../store/user-files.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
@@ -71,9 +72,10 @@ export function NowPanel({ problems, isUntouched = false, isHint = false }: NowP
 function ReportButton() {
   const texts = useLazyTexts().column
   const hasFiles = useUserApplication() !== null
+  const isAttached = useIsPage('attached')
   const canOpenReport = useMode(
-    ({ attached, experiment, report, draft, present }) =>
-      !attached && !experiment && !report && draft === null && (present || !hasFiles),
+    ({ experiment, report, draft, present }) =>
+      !isAttached && !experiment && !report && draft === null && (present || !hasFiles),
   )
   const isSmallLabWithPods = useView(
     ({ lesson, practice, fleet, diagram }) =>

@@ -3,23 +3,54 @@ import { parseIncidentId } from '../../store/incident-parameter.ts'
 import { buildWalkthroughUrl } from '../../store/walkthrough-url.ts'
 import type { Panel } from '../panels/shared/panel.ts'
 import { validatePanels } from '../panels/shared/panel.ts'
-import { isStartPageUrl, parseMicros, parsePageUrl, toOpenOptions } from './page-url.ts'
+import { parseMicros, parsePageUrl } from './page-url.ts'
 
-test('an empty URL opens the default scenario without warnings', () => {
-  const params = parsePageUrl('', '')
-  expect(params.errors).toEqual([])
-  expect(toOpenOptions(params, 'pod-creation')).toEqual({ scenario: 'pod-creation' })
+function parseOptions(search: string) {
+  const { route } = parsePageUrl(search, '')
+  return 'options' in route ? route.options : {}
+}
+
+test.each([
+  ['', { page: 'start', link: null }],
+  ['?present=1&lang=en', { page: 'start', link: null }],
+  ['?start=1#abc', { page: 'start', link: 'abc' }],
+  ['?embed=1', { page: 'lesson', options: { scenario: 'pod-creation' }, task: null }],
+  ['?scenario=dns&task=fix', { page: 'lesson', options: { scenario: 'dns' }, task: 'fix' }],
+  ['?scenario=lab#resume', { page: 'lab', options: { scenario: 'lab' } }],
+  ['?scenario=lab&application=new', { page: 'application', name: 'new' }],
+  ['?scenario=lab&application=new#abc', { page: 'session', options: { shared: 'abc' } }],
+  ['?scenario=dns&file=a.yaml&exercise=practice/a', { page: 'file', path: 'a.yaml' }],
+  ['?draft=d1', { page: 'draft', id: 'd1' }],
+  ['?attached=1&scenario=dns', { page: 'attached' }],
+  ['?scenario=dns&experiment=1', { page: 'experiment', source: { scenario: 'dns' } }],
+  ['?scenario=dns&file=a.yaml&experiment=1', { page: 'experiment', source: { file: 'a.yaml' } }],
+  ['?exercises=class/', { page: 'exercises', folder: 'class' }],
+  ['?exercises=class&exercise=a#did=abc', { page: 'exercise', exercise: 'a', options: { shared: 'abc' } }],
+  ['?exercise=a&incident=1e0', { page: 'exercise', exercise: 'a' }],
+  ['?exam=cka', { page: 'exam' }],
+  ['?exam=cka#did=abc', { page: 'results' }],
+  ['?notes=1', { page: 'notes' }],
+  ['?teach=1', { page: 'teach' }],
+  ['?test=1', { page: 'test' }],
+  ['?scenario=dns#progress=abc', { page: 'progress' }],
+  ['?marks=1', { page: 'gallery' }],
+])('the URL "%s" has the route %j', (url, route) => {
+  const { search, hash } = new URL(url, 'https://example.com')
+  expect(parsePageUrl(search, hash).route).toMatchObject(route)
 })
 
 test.each(['incident=3', 'night=3', 'night=9&incident=3'])('?%s selects incident 3', (query) => {
-  expect(parsePageUrl(`?${query}&level=2`, '')).toMatchObject({ incident: 3, level: 2, errors: [] })
+  expect(parsePageUrl(`?${query}&level=2`, '')).toMatchObject({
+    route: { page: 'incident', number: 3, level: 2 },
+    errors: [],
+  })
   expect(parseIncidentId(`?${query}&level=2`)).toEqual({ level: 2, number: 3 })
 })
 
 test('parses the scenario, seed, step, language, flags and fragment', () => {
   const params = parsePageUrl('?scenario=node-down&seed=7&step=13.2&lang=zh-CN&present=1&embed=1', '#abc')
   expect(params).toMatchObject({ language: 'zh-CN', present: true, embed: true, errors: [] })
-  expect(toOpenOptions(params, 'x')).toEqual({
+  expect(params.route).toHaveProperty('options', {
     scenario: 'node-down',
     seed: 7,
     position: { step: '13.2' },
@@ -30,12 +61,12 @@ test('parses the scenario, seed, step, language, flags and fragment', () => {
 test('parses the cluster size of the Lab', () => {
   const params = parsePageUrl('?scenario=lab&nodes=5&etcd=1&masters=3', '')
   expect(params.errors).toEqual([])
-  expect(toOpenOptions(params, 'x')).toEqual({ scenario: 'lab', nodes: 5, etcd: 1, masters: 3 })
+  expect(params.route).toHaveProperty('options', { scenario: 'lab', nodes: 5, etcd: 1, masters: 3 })
 })
 
 test('parses the cloud profile of the Lab', () => {
   const params = parsePageUrl('?scenario=lab&profile=cloud&zones=3&nodeCpu=1500m&nodeMemory=8Gi', '')
-  expect(toOpenOptions(params, 'x').machines).toEqual({
+  expect(params.route).toHaveProperty('options.machines', {
     profile: 'cloud',
     zones: 3,
     nodeCpu: '1500m',
@@ -59,7 +90,7 @@ test.each([
 ])('%s is reported as invalid and ignored', (search, parameter, hintKey) => {
   const params = parsePageUrl(search, '')
   expect(params.errors).toMatchObject([{ parameter, hintKey }])
-  expect(toOpenOptions(params, 'x')).not.toHaveProperty('seed')
+  expect(parseOptions(`${search}&scenario=lab`)).not.toHaveProperty('seed')
 })
 
 test.each([
@@ -93,12 +124,15 @@ test('a walkthrough link keeps the order of run and off, and survives its own UR
   const url = buildWalkthroughUrl({ actions, step: '3', seed: 7 }, { embed: '1' })
   expect(url).toContain('&off=node-2&run=kubectl+set+image+deployment/shop+shop=httpd:2.4&step=3')
   const params = parsePageUrl(new URL(url, 'https://example.com').search, '')
-  expect(params).toMatchObject({ startLink: { actions, step: '3', seed: 7 }, embed: true, errors: [] })
-  expect(isStartPageUrl(params)).toBe(true)
+  expect(params).toMatchObject({
+    route: { page: 'start', link: { actions, step: '3', seed: 7 } },
+    embed: true,
+    errors: [],
+  })
 })
 
 test('a walkthrough link never opens other content, and reports what it ignores', () => {
   const params = parsePageUrl('?off=node-1&scenario=lab&at=5s&progress=1&utm_source=blog', '#resume')
-  expect(params).toMatchObject({ scenario: null, progress: false, shared: null })
+  expect(params).toMatchObject({ route: { page: 'start', link: { actions: [{ type: 'off' }] } } })
   expect(params.errors.map(({ parameter }) => parameter)).toEqual(['scenario', 'at', 'progress'])
 })

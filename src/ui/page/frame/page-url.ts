@@ -1,4 +1,4 @@
-// Parses the page's URL. The query selects what to open (such as `scenario`, `exercise`, `incident` or
+// Parses the page's URL into a route. The query selects what to open (such as `scenario`, `exercise`, `incident` or
 // `file`), the cluster's size, a position, and display options. The fragment can contain a shared session, a
 // student's result or saved progress. Invalid values are reported and ignored, so the page still works.
 
@@ -6,7 +6,6 @@ import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import { INCIDENT_LEVELS } from '../../../session/protocol/incident-request.ts'
 import type { MachineOptions } from '../../../session/protocol/machines.ts'
 import type { Position } from '../../../session/protocol/page-api.ts'
-import type { WalkthroughLink } from '../../../session/protocol/walkthrough-link.ts'
 import { LINK_ACTION_TYPES, START_SCENARIO } from '../../../session/protocol/walkthrough-link.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
 import { isLanguage } from '../../../simulator/localized-text.ts'
@@ -16,68 +15,14 @@ import type { ViewName } from '../../store/mode.ts'
 import { VIEWS } from '../../store/mode.ts'
 import { RESUME_FRAGMENT } from '../../store/page-load.ts'
 import { START_PAGE_PARAM } from '../../store/page-url.ts'
+import type { ClusterRoute, Route } from '../../store/route.ts'
 
-export interface PageUrlParams {
-  readonly scenario: string | null
-  /** The path of an exercise, relative to `exercises` if that is set, and otherwise to the page. */
-  readonly exercise: string | null
-  /** The path of a scenario or history file, relative to the page. */
-  readonly file: string | null
-  /** `new` for the screen that accepts user files, or the name of an example application. */
-  readonly application: string | null
-  /** The id of a lesson draft in this browser. */
-  readonly draft: string | null
-  /** The incident number, starting at 1. */
-  readonly incident: number | null
-  /** The incident's level, starting at 1. */
-  readonly level: IncidentLevel | null
-  /** An exam, identified by the certification that it prepares for. */
-  readonly exam: string | null
-  /**
-   * An exercise folder: a path relative to the page, or `opened:` followed by the name of a folder that the
-   * user has opened.
-   */
-  readonly exercises: string | null
-  readonly seed: number | null
-  readonly nodes: number | null
-  readonly etcd: EtcdSize | null
-  /** The number of control plane nodes. */
-  readonly masters: ControlPlaneCount | null
-  /** Null if the URL has no machine options. The backend validates their values. */
-  readonly machines: MachineOptions | null
-  readonly position: Position | null
-  readonly language: Language | null
-  readonly view: ViewName | null
+export interface PageUrl {
+  readonly route: Route
   readonly present: boolean
   readonly embed: boolean
-  /**
-   * True to open the experiment of the scenario or file. The experiment page reads its own parameters from
-   * the URL.
-   */
-  readonly experiment: boolean
-  /** The ID of a lesson task to open immediately. */
-  readonly task: string | null
-  /** True to attach to the cluster of the `vitrine serve` process that served the page. */
-  readonly attached: boolean
-  /** True for the window with the teacher's notes. */
-  readonly notes: boolean
-  /** True for the page where teachers review student results. */
-  readonly results: boolean
-  /** True for the page "Teach with it". */
-  readonly teach: boolean
-  /** True for the page "Test yourself". */
-  readonly test: boolean
-  /** True for the progress page. The fragment may contain a learner's progress. */
-  readonly progress: boolean
-  /** True for the shape gallery, a page for developers. */
-  readonly marks: boolean
-  /** The encoded session or student result from the fragment. */
-  readonly shared: string | null
-  /**
-   * What the start page opens instead of its idle cluster: the actions of `run` and `off`, or the fragment of a
-   * session that began there. The backend validates both.
-   */
-  readonly startLink: WalkthroughLink | string | null
+  readonly language: Language | null
+  readonly view: ViewName | null
   readonly errors: readonly UrlParamError[]
 }
 
@@ -114,6 +59,8 @@ const MACHINE_PARAMETERS: readonly (keyof MachineOptions)[] = [
   'startSeconds',
 ]
 
+const PROGRESS_FRAGMENT = '#progress='
+
 export const DEFAULT_SCENARIO = 'pod-creation'
 
 /** The options that open the start page's cluster. */
@@ -122,15 +69,14 @@ export const START_CLUSTER = { scenario: START_SCENARIO, free: true } as const
 /** The parameters that also apply to a walkthrough link. */
 const LINK_OPTIONS: readonly string[] = ['step', 'seed', 'lang', 'present', 'embed']
 
-export function parsePageUrl(search: string, hash: string): PageUrlParams {
+export function parsePageUrl(search: string, hash: string): PageUrl {
   const query = new URLSearchParams(search)
   const params = parseQuery(query, hash)
   const actions = [...query].flatMap(([name, value]) => {
     const type = oneOf(LINK_ACTION_TYPES)(name)
     return type === null ? [] : [{ type, value }]
   })
-  if (actions.length === 0)
-    return query.has(START_PAGE_PARAM) ? { ...params, startLink: params.shared } : params
+  if (actions.length === 0) return toPageUrl(params, chooseRoute(params))
   // Any other content would open a page that saves its session, so the link takes precedence.
   const options = parseQuery(
     new URLSearchParams([...query].filter(([name]) => LINK_OPTIONS.includes(name))),
@@ -143,11 +89,57 @@ export function parsePageUrl(search: string, hash: string): PageUrlParams {
       value: value.slice(0, MAX_VALUE_LENGTH),
       hintKey: 'validWithRun' as const,
     }))
-  const startLink = { actions, step: query.get('step') ?? undefined, seed: options.seed ?? undefined }
-  return { ...options, startLink, errors: [...options.errors, ...ignored] }
+  const link = { actions, step: query.get('step') ?? undefined, seed: options.seed ?? undefined }
+  return toPageUrl({ ...options, errors: [...options.errors, ...ignored] }, { page: 'start', link })
 }
 
-function parseQuery(query: URLSearchParams, hash: string): PageUrlParams {
+type Params = ReturnType<typeof parseQuery>
+
+const toPageUrl = ({ present, embed, language, view, errors }: Params, route: Route): PageUrl => ({
+  route,
+  present,
+  embed,
+  language,
+  view,
+  errors,
+})
+
+/** If a URL asks for several pages, the first one in this function wins. */
+function chooseRoute(params: Params): Route {
+  const { scenario, file, exam, exercises, exercise, shared } = params
+  if (params.marks) return { page: 'gallery' }
+  if (params.experiment)
+    return {
+      page: 'experiment',
+      source: file === null ? { scenario: scenario ?? DEFAULT_SCENARIO } : { file },
+    }
+  if (params.notes) return { page: 'notes' }
+  if (params.results || (exam !== null && shared !== null)) return { page: 'results' }
+  if (exam !== null) return { page: 'exam' }
+  if (exercises !== null && exercise === null) return { page: 'exercises', folder: exercises }
+  const startLink = params.hasStartParam ? shared : null
+  if (!params.progress && startLink === null && namesCluster(params)) return chooseClusterRoute(params)
+  if (params.teach) return { page: 'teach' }
+  if (params.progress) return { page: 'progress' }
+  return params.test ? { page: 'test' } : { page: 'start', link: startLink }
+}
+
+function chooseClusterRoute(params: Params): ClusterRoute {
+  const { file, draft, incident, exercise, exercises, application } = params
+  const options = toOpenOptions(params)
+  if (params.attached) return { page: 'attached' }
+  if (file !== null) return { page: 'file', path: file }
+  if (draft !== null) return { page: 'draft', id: draft }
+  if (incident !== null) return { page: 'incident', number: incident, level: params.level ?? 1, options }
+  if (exercise !== null) return { page: 'exercise', exercise, exercises, options }
+  if (params.shared !== null) return { page: 'session', options }
+  if (application !== null) return { page: 'application', name: application }
+  return options.scenario === 'lab'
+    ? { page: 'lab', options }
+    : { page: 'lesson', options, task: params.task }
+}
+
+function parseQuery(query: URLSearchParams, hash: string) {
   const errors: UrlParamError[] = []
   const readRaw = (parameter: string, maxLength = MAX_VALUE_LENGTH): string | null =>
     query.get(parameter)?.slice(0, maxLength) ?? null
@@ -179,7 +171,7 @@ function parseQuery(query: URLSearchParams, hash: string): PageUrlParams {
       return [[name, isNumeric ? Number(value) : value]]
     }),
   )
-  const hasProgressFragment = hash.startsWith('#progress=')
+  const position: Position | null = step !== null ? { step } : at !== null ? { at } : null
   return {
     scenario: readRaw('scenario'),
     exercise: read('exercise', 'validPath', parsePath),
@@ -195,7 +187,7 @@ function parseQuery(query: URLSearchParams, hash: string): PageUrlParams {
     etcd: read('etcd', 'validEtcd', oneOf(ETCD_SIZES)),
     masters: read('masters', 'validMasters', oneOf(CONTROL_PLANE_COUNTS)),
     machines: Object.keys(machines).length === 0 ? null : machines,
-    position: step !== null ? { step } : at !== null ? { at } : null,
+    position,
     language,
     // `map` is an alias that existing links use.
     view: read('view', 'validView', (text) => oneOf(VIEWS)(text === 'map' ? 'application' : text)),
@@ -208,18 +200,18 @@ function parseQuery(query: URLSearchParams, hash: string): PageUrlParams {
     results: readFlag('results'),
     teach: readFlag('teach'),
     test: readFlag('test'),
-    progress: readFlag('progress') || hasProgressFragment,
+    progress: readFlag('progress') || hash.startsWith(PROGRESS_FRAGMENT),
     marks: readFlag('marks'),
-    shared: hasProgressFragment ? null : parseSharedFragment(hash),
-    startLink: null,
+    shared: parseSharedFragment(hash),
+    hasStartParam: query.has(START_PAGE_PARAM),
     errors,
   }
 }
 
 /** A student's result is the fragment's `did` parameter, whereas a session is the entire fragment. */
-function parseSharedFragment(hash: string): string | null {
+export function parseSharedFragment(hash: string): string | null {
   const fragment = hash.slice(1)
-  if (fragment === '' || hash === RESUME_FRAGMENT) return null
+  if (fragment === '' || hash === RESUME_FRAGMENT || hash.startsWith(PROGRESS_FRAGMENT)) return null
   return new URLSearchParams(fragment).get('did') ?? fragment
 }
 
@@ -251,8 +243,6 @@ export const ETCD_SIZES: readonly EtcdSize[] = [1, 3, 5, 7]
 export type ControlPlaneCount = NonNullable<OpenOptions['masters']>
 export const CONTROL_PLANE_COUNTS: readonly ControlPlaneCount[] = [1, 2, 3]
 
-export type IncidentLevel = (typeof INCIDENT_LEVELS)[number]
-
 const oneOf =
   <T extends number | string>(allowed: readonly T[]) =>
   (text: string): T | null =>
@@ -275,17 +265,16 @@ export function parseMicros(text: string): number | null {
   return Math.round(micros)
 }
 
-/** Returns true if the URL doesn't specify a cluster or has a link for the start page, which is then shown. */
-export const isStartPageUrl = ({ embed, attached, ...params }: PageUrlParams): boolean =>
-  params.startLink !== null ||
-  ([
+/** An embedded page opens the default scenario instead of the start page. */
+const namesCluster = (params: Params): boolean =>
+  params.embed ||
+  params.attached ||
+  [
     params.scenario,
     params.exercise,
-    params.exercises,
     params.file,
     params.application,
     params.draft,
-    params.exam,
     params.incident,
     params.shared,
     params.seed,
@@ -294,13 +283,10 @@ export const isStartPageUrl = ({ embed, attached, ...params }: PageUrlParams): b
     params.masters,
     params.machines,
     params.position,
-  ].every((value) => value === null) &&
-    !embed &&
-    !attached)
+  ].some((value) => value !== null)
 
-/** @param fallback the scenario to open if the URL doesn't specify one */
-export const toOpenOptions = (params: PageUrlParams, fallback: string): OpenOptions => ({
-  scenario: params.scenario ?? fallback,
+const toOpenOptions = (params: Params): OpenOptions => ({
+  scenario: params.scenario ?? DEFAULT_SCENARIO,
   ...(params.seed === null ? {} : { seed: params.seed }),
   ...(params.nodes === null ? {} : { nodes: params.nodes }),
   ...(params.etcd === null ? {} : { etcd: params.etcd }),

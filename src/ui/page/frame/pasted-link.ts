@@ -3,7 +3,7 @@
 
 import { reloadWith } from '../../store/page-load.ts'
 import { buildPageUrl } from '../../store/page-url.ts'
-import { isStartPageUrl, parsePageUrl } from './page-url.ts'
+import { parsePageUrl } from './page-url.ts'
 
 /**
  * Matches a session (base64-encoded JSON, or compressed data after a `~`), a student's result (`did=`), or
@@ -34,9 +34,9 @@ export function parsePastedLink(text: string): string | null {
   const query = new URLSearchParams(search.replace(/\.$/, ''))
   for (const name of SENDER_ONLY_PARAMS) query.delete(name)
   if (fragment === null) {
-    const params = parsePageUrl(`?${query}`, '')
+    const { route } = parsePageUrl(`?${query}`, '')
     const isVitrineLink =
-      params.startLink !== null || (CONTENT_PARAMS.some((name) => query.has(name)) && !isStartPageUrl(params))
+      route.page === 'start' ? route.link !== null : CONTENT_PARAMS.some((name) => query.has(name))
     return isVitrineLink ? buildPageUrl(query) : null
   }
   // The encoded session already includes the scenario file.

@@ -7,7 +7,7 @@ import { Button } from '../../design/controls/button.tsx'
 import { useClockFormatter } from '../../design/time-formatters.ts'
 import { useLazyTexts } from '../../i18n/use-texts.ts'
 import { request } from '../../store/backend.ts'
-import { useMode } from '../../store/mode.ts'
+import { useIsPage } from '../../store/route.ts'
 import { isInPast, useView } from '../../store/view.ts'
 import { returnToBranch } from './other-branches.tsx'
 import { findParentOfReadOnlyFork } from './read-only-fork.ts'
@@ -20,7 +20,7 @@ export function PastBar({ className }: { readonly className?: string | undefined
   const formatClock = useClockFormatter()
   // Select the time formatted in seconds, so that this renders once per second instead of on every frame.
   const time = useView((view) => formatClock(view.clock.now))
-  const isLiveCluster = useMode(({ attached }) => attached)
+  const isLiveCluster = useIsPage('attached')
   return (
     <section className={classNames('past', className)} aria-label={texts.name}>
       <strong>{texts.title(time)}</strong>

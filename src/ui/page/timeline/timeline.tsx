@@ -7,7 +7,7 @@ import { lazy, Suspense, useEffect, useState } from 'react'
 import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useMode } from '../../store/mode.ts'
-import { useIsLab } from '../../store/use-is-lab.ts'
+import { useShowsLabTools } from '../../store/use-shows-lab-tools.ts'
 import { useView } from '../../store/view.ts'
 import { step, togglePlayback } from '../keyboard/actions.ts'
 import { RequestTotals } from './requests.tsx'
@@ -18,12 +18,12 @@ const ClockMenu = lazy(() => import('./clock-menu.tsx').then((module) => ({ defa
 
 export function Timeline() {
   const texts = useTexts().timeline
-  const isLab = useIsLab()
+  const showsLabTools = useShowsLabTools()
   const isEmbedded = useMode(({ embed }) => embed)
   return (
     <section className="timeline" aria-label={texts.controls}>
       <Playback />
-      {isLab && !isEmbedded ? (
+      {showsLabTools && !isEmbedded ? (
         <div className="clock-slot">
           <Suspense fallback={null}>
             <ClockMenu />

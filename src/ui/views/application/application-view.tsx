@@ -55,9 +55,9 @@ export function ApplicationView() {
   const [filter, setFilter] = useState('')
   const [expandedNamespaces, setExpandedNamespaces] = useState<Readonly<Record<string, boolean>>>({})
   const [scrollTop, setScrollTop] = useState(0)
-  const isLab = useMode(({ lab }) => lab)
+  const wantsLabTools = useMode(({ wantsLabTools }) => wantsLabTools)
   const isPresenting = useMode(({ present }) => present)
-  const isGuided = useView((view) => getActiveLesson(view) !== null) && !isLab
+  const isGuided = useView((view) => getActiveLesson(view) !== null) && !wantsLabTools
   // A custom lesson that is defined by steps (`hasSteps`) rather than by chapters keeps the tools.
   const isChapterLesson = useView(({ scenario }) => scenario?.hasSteps !== true) && isGuided
   const hasTools = useView(({ practice }) => practice === null) && !isChapterLesson

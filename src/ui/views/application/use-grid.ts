@@ -44,9 +44,9 @@ export const selectLessonFeatures = ({ lesson }: View): readonly string[] =>
  * Returns the active lesson's directives for the diagram. Returns null outside a lesson and in the Lab. Also
  * returns null for a custom lesson, which should show the same diagram that its author saw in the Lab.
  */
-function selectLessonDirectives(view: View, isLab: boolean): LessonDirectives | null {
+function selectLessonDirectives(view: View, wantsLabTools: boolean): LessonDirectives | null {
   const lesson = getActiveLesson(view)
-  if (lesson === null || isLab || view.scenario?.hasSteps === true) return null
+  if (lesson === null || wantsLabTools || view.scenario?.hasSteps === true) return null
   const monolithModules = view.scenario?.parts ?? {}
   const isDockerOnly = Object.keys(monolithModules).length > 0 && !lesson.focusTargets.includes('nodes')
   return { monolithModules, isDockerOnly, subjects: getCurrentSubject(view) }
@@ -110,14 +110,14 @@ function useScene(
     useShallow(({ diagram: { hosts, nodes, pods, processes } }) => ({ hosts, nodes, pods, processes })),
   )
   const placements = useDiagnosis((diagnosis) => diagnosis.placements)
-  const isLab = useMode(({ lab }) => lab)
+  const wantsLabTools = useMode(({ wantsLabTools }) => wantsLabTools)
   const isPresentationMode = useMode(({ present }) => present)
   const hasPowerSwitches = useHasSwitches()
   const context = useStableSelector((view) => ({
-    directives: selectLessonDirectives(view, isLab),
+    directives: selectLessonDirectives(view, wantsLabTools),
     requestedServiceIds: selectExternallyRequestedServices(view),
     overlays: OVERLAYS.filter((overlay) => selectLessonFeatures(view).includes(overlay)),
-    reservation: isLab || view.lesson === null ? null : (view.scenario?.reserve ?? null),
+    reservation: wantsLabTools || view.lesson === null ? null : (view.scenario?.reserve ?? null),
     isExercise: view.practice !== null,
   }))
   const expandedKey = useExpandedRowKey(application ?? EMPTY_APPLICATION)

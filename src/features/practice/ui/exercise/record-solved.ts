@@ -1,22 +1,21 @@
 // Marks the exercise or incident in the page's URL as solved.
 
 import { useEffect } from 'react'
-import { findStopInUrl } from '../../../../ui/course/learning-path/current-stop.ts'
+import { findStopOfRoute } from '../../../../ui/course/learning-path/current-stop.ts'
 import { exerciseIdOf, withExercise, withSolved } from '../../../../ui/course/learning-path/progress.ts'
 import { updateProgress } from '../../../../ui/course/learning-path/progress-store.ts'
+import { getRoute } from '../../../../ui/store/route.ts'
 import { isReplay } from '../results/result-link.ts'
 import { getHelpUsage } from './help-usage.ts'
 
 function recordSolved(): void {
-  const pathEntry = findStopInUrl()
-  const params = new URLSearchParams(window.location.search)
-  const exercises = params.get('exercises')
+  const pathEntry = findStopOfRoute()
+  const route = getRoute()
+  const { exercises = null, exercise = null } = route.page === 'exercise' ? route : {}
   if (pathEntry !== undefined)
     updateProgress((progress) => withSolved(progress, pathEntry, getHelpUsage().sawSolution))
   else if (exercises !== null)
-    updateProgress((progress) =>
-      withExercise(progress, exerciseIdOf(exercises, params.get('exercise') ?? '')),
-    )
+    updateProgress((progress) => withExercise(progress, exerciseIdOf(exercises, exercise ?? '')))
 }
 
 /** Replaying a student's result doesn't count toward the teacher's progress. */

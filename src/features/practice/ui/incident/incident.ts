@@ -5,8 +5,8 @@ import type { IncidentView, ServiceTraffic } from '../../../../session/protocol/
 import type { IncidentId } from '../../../../ui/course/learning-path/path.ts'
 import { request } from '../../../../ui/store/backend.ts'
 import { useExerciseText, usePractice } from '../../../../ui/store/exercise.ts'
-import { parseIncidentId } from '../../../../ui/store/incident-parameter.ts'
 import { buildLocalizedUrl } from '../../../../ui/store/page-url.ts'
+import { getRoute } from '../../../../ui/store/route.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { getHelpUsage, recordSolutionViewed } from '../exercise/help-usage.ts'
 import { useRecordSolved } from '../exercise/record-solved.ts'
@@ -65,7 +65,8 @@ export function backToTerminal(): void {
  * incident that was opened by its path, from the learning path or a custom folder.
  */
 export function currentIncidentId(): IncidentId {
-  return parseIncidentId(window.location.search) ?? { level: 1, number: 0 }
+  const route = getRoute()
+  return route.page === 'incident' ? { level: route.level, number: route.number } : { level: 1, number: 0 }
 }
 
 export const isNumberedIncident = ({ number }: IncidentId): boolean => number !== 0

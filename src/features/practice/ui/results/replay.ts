@@ -14,6 +14,7 @@ import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { parsePageUrl } from '../../../../ui/page/frame/page-url.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { isPracticeRoute } from '../../../../ui/store/route.ts'
 import { EDITOR_PROMPT } from '../../../../ui/store/terminal.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { loadExerciseFiles } from '../exercise/load-exercise-files.ts'
@@ -60,7 +61,8 @@ export const submissionKey = ({ search, record }: Submission): string => `${sear
 export async function replaySubmission({ search, record }: Submission): Promise<ReplayResult> {
   let exerciseView: ExerciseView | undefined
   try {
-    const files = await loadExerciseFiles(parsePageUrl(`?${search}`, ''))
+    const { route } = parsePageUrl(`?${search}`, '')
+    const files = isPracticeRoute(route) ? await loadExerciseFiles(route) : null
     if (files === null) throw new Error(search)
     exerciseView = await call('exercise', files)
     const { replay } = await call('open', { scenario: 'exercise', exercise: files, shared: record })

@@ -8,6 +8,7 @@ import { call } from '../../../store/backend.ts'
 import { holdWhileCovered } from '../../../store/click-guard.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
 import { useMode } from '../../../store/mode.ts'
+import { getRoute } from '../../../store/route.ts'
 import { useSettings } from '../../../store/settings.ts'
 import { useView } from '../../../store/view.ts'
 import type { ExportFormat } from '../../exports/export-files.ts'
@@ -99,8 +100,8 @@ function ShareLink() {
         setParts(linkParts)
         // Preserve presentation mode across reloads. A page that is attached to `vitrine serve` keeps its
         // URL, so that it reconnects to that cluster.
-        const { present, attached } = useMode.getState()
-        if (attached) return
+        const { present } = useMode.getState()
+        if (getRoute().page === 'attached') return
         window.history.replaceState(
           null,
           '',

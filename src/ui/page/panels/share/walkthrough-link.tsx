@@ -7,10 +7,10 @@ import { useTexts } from '../../../i18n/use-texts.ts'
 import { call } from '../../../store/backend.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
 import { buildPageUrl, START_PAGE_PARAM } from '../../../store/page-url.ts'
+import { getRoute } from '../../../store/route.ts'
 import { useSettings } from '../../../store/settings.ts'
 import { useView } from '../../../store/view.ts'
 import { buildWalkthroughUrl } from '../../../store/walkthrough-url.ts'
-import { isStartPageUrl, parsePageUrl } from '../../frame/page-url.ts'
 import type { LinkBuilder } from './link-section.tsx'
 import { LinkSection } from './link-section.tsx'
 import { linkTexts } from './texts.ts'
@@ -21,12 +21,13 @@ const EMBED_SIZE: Size = { width: 960, height: 760 }
 const toLinkBuilder =
   (shared: SharedWalkthrough): LinkBuilder =>
   (mode) => {
-    const { href, search, hash } = window.location
+    const { href } = window.location
     const display = { lang: useSettings.getState().language, ...(mode === null ? {} : { [mode]: '1' }) }
     if ('link' in shared) return new URL(buildWalkthroughUrl(shared.link, display), href).href
-    const page = isStartPageUrl(parsePageUrl(search, hash))
-      ? { [START_PAGE_PARAM]: '1' }
-      : { scenario: useView.getState().scenario?.name ?? '', view: 'architecture' }
+    const page =
+      getRoute().page === 'start'
+        ? { [START_PAGE_PARAM]: '1' }
+        : { scenario: useView.getState().scenario?.name ?? '', view: 'architecture' }
     return new URL(`${buildPageUrl(new URLSearchParams({ ...page, ...display }))}#${shared.session}`, href)
       .href
   }

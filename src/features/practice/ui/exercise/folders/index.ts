@@ -3,6 +3,7 @@
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
 import { BUILT_IN_EXERCISES } from '../../../../../ui/course/learning-path/path.ts'
 import { buildLocalizedUrl } from '../../../../../ui/store/page-url.ts'
+import type { ExerciseLocation } from '../../../../../ui/store/route.ts'
 import type { ExerciseFolder } from './folder.ts'
 import { readExerciseFiles } from './folder.ts'
 import { loadImportedFolder } from './imported.ts'
@@ -10,13 +11,6 @@ import { loadServedExercise, loadServedFolder } from './served.ts'
 
 const IMPORTED_PREFIX = 'opened:'
 export const BUILT_IN_FOLDER = BUILT_IN_EXERCISES
-
-export interface ExerciseLocation {
-  /** The exercise's path within the folder. If `exercises` is null, the URL of a standalone exercise. */
-  readonly exercise: string | null
-  /** The folder's location: a URL relative to the page, or `opened:<name>` for an imported folder. */
-  readonly exercises: string | null
-}
 
 /** @param name the name of a folder that the user has imported */
 export const toImportedLocation = (name: string): string => IMPORTED_PREFIX + name

@@ -4,8 +4,8 @@
 import { useMode } from './mode.ts'
 import { mayHaveLesson, useView } from './view.ts'
 
-export function useIsLab(): boolean {
-  const isLabRequested = useMode(({ lab }) => lab)
+export function useShowsLabTools(): boolean {
+  const wantsLabTools = useMode(({ wantsLabTools }) => wantsLabTools)
   const hasLesson = useView(mayHaveLesson)
-  return isLabRequested || !hasLesson
+  return wantsLabTools || !hasLesson
 }
