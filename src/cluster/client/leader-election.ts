@@ -9,6 +9,7 @@ import { logLeaseAcquired } from '../api/component-container.ts'
 import { hashText } from '../api/formats/hash-text.ts'
 import type { Draft, Lease } from '../api/objects.ts'
 import { LEASES } from '../api/resources.ts'
+import type { EventDraft } from './event-recorder.ts'
 import type { ApiResult } from './requests.ts'
 import { api, failedWith } from './requests.ts'
 
@@ -40,6 +41,7 @@ export interface LeaderElectionDelegate<S> {
   state(state: S): LeaderElectionState
   /** Starts one of `leaderElectionTasks` on the process's `TaskRunner`. */
   startTask(state: S, name: string, args: readonly unknown[], context: Context): void
+  recordEvent(state: S, draft: EventDraft, context: Context): void
   onStartedLeading(state: S, context: Context): void
   onStoppedLeading(state: S, context: Context): void
 }
@@ -124,7 +126,7 @@ export class LeaderElection<S> {
       election.observed = lease
       election.observedAt = context.now
     }
-    if (acquired) this.handleAcquired(state, election, context)
+    if (acquired && lease !== null) this.handleAcquired(state, election, lease, context)
     else this.checkDeadline(state, context)
     // Candidates add jitter so that they don't all compete at the same instant when the Lease expires.
     const delay = election.leading ? RETRY_MICROS : RETRY_MICROS * (1 + JITTER_FACTOR * context.random())
@@ -149,7 +151,7 @@ export class LeaderElection<S> {
     this.delegate.startTask(state, ATTEMPT_TASK, [snapshot], context)
   }
 
-  private handleAcquired(state: S, election: LeaderElectionState, context: Context): void {
+  private handleAcquired(state: S, election: LeaderElectionState, lease: Lease, context: Context): void {
     election.renewDeadline = context.now + RETRY_MICROS + RENEW_DEADLINE_MICROS
     context.timer(micros(RETRY_MICROS + RENEW_DEADLINE_MICROS), { type: 'election-deadline' })
     if (election.leading) return
@@ -157,6 +159,16 @@ export class LeaderElection<S> {
     const { name, identity } = election
     context.cause = context.trace({ type: 'leadership', lease: name, leader: true, holder: identity })
     logLeaseAcquired(name, context)
+    // Upstream also records an Event for a cluster's first leader. That write would change the generated names and
+    // the Pod placement in every history, and the commands in saved sessions refer to those names.
+    if (lease.spec.leaseTransitions !== 0) {
+      const message = `${identity} became leader`
+      this.delegate.recordEvent(
+        state,
+        { object: lease, type: 'Normal', reason: 'LeaderElection', message },
+        context,
+      )
+    }
     this.delegate.onStartedLeading(state, context)
   }
 

@@ -89,6 +89,7 @@ const recorder = new EventRecorder<SchedulerState>({
 const election = new LeaderElection<SchedulerState>({
   state: (state) => state.election,
   startTask,
+  recordEvent: (state, draft, context) => recorder.record(state, draft, context),
   onStartedLeading() {},
   releaseOnCancel: true,
   onStoppedLeading: (_state, context) => exitAfterLeaseLoss('kube-scheduler', context),

@@ -73,6 +73,7 @@ const recorder = new EventRecorder<ProbeState>({ state: (state) => state.recorde
 const election = new LeaderElection<ProbeState>({
   state: (state) => state.election,
   startTask,
+  recordEvent: (state, draft, context) => recorder.record(state, draft, context),
   onStartedLeading: (state, { now }) => appendLog(state, now, 'leads'),
   onStoppedLeading: (state, { now }) => appendLog(state, now, 'no longer leads'),
 })

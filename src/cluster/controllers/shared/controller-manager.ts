@@ -205,6 +205,7 @@ export class ControllerRuntime implements SyncHost<S> {
     this.election = new LeaderElection<S>({
       state: (state) => state.election,
       startTask,
+      recordEvent: (state, draft, context) => this.recorder.record(state, draft, context),
       onStartedLeading: (state, context) => this.startControllers(state, context),
       onStoppedLeading: (_state, context) => exitAfterLeaseLoss('kube-controller-manager', context),
     })
