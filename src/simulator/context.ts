@@ -6,7 +6,16 @@ import { SimulatorInvariantError } from './assert.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
 import { getPanicMessage, PANIC_RESTART_MICROS } from './panic.ts'
-import type { Context, Delivery, Disks, HostName, Message, ProcessDefinition, ProcessId } from './process.ts'
+import type {
+  Context,
+  Delivery,
+  Disks,
+  HostName,
+  ManageAction,
+  Message,
+  ProcessDefinition,
+  ProcessId,
+} from './process.ts'
 import type { SimulatorOptions } from './simulator-options.ts'
 import type { HostProcessInfo, ImpairmentValue, Slot } from './slot.ts'
 import { findImpairment, nextRandom } from './slot.ts'
@@ -19,7 +28,7 @@ export interface Supervision {
   exit(self: ProcessId, reason: string, restartAfter: Micros | null, cause: number): void
   activate(process: ProcessId, kind: string, host: HostName, cause: number): boolean
   listHostProcesses(host: HostName): readonly HostProcessInfo[]
-  manage(process: ProcessId, action: 'start' | 'stop', cause: number): void
+  manage(process: ProcessId, action: ManageAction, cause: number): void
   reboot(host: HostName, bootMicros: Micros | null, cause: number): void
 }
 
@@ -161,7 +170,7 @@ export class DeliveryContext implements Context {
     return this.services.listHostProcesses(this.host)
   }
 
-  manage(process: ProcessId, action: 'start' | 'stop'): void {
+  manage(process: ProcessId, action: ManageAction): void {
     this.services.manage(process, action, this.cause)
   }
 

@@ -102,6 +102,7 @@ function stop(context: FaultContext, slot: Slot, reason: string, cause: number):
   slot.state = undefined
   slot.up = false
   slot.frozen = false
+  slot.isTerminating = false
   slot.backlog = []
   slot.busyUntil = 0
   markConnectionsDead(context, slot)

@@ -24,6 +24,13 @@ import type { LazyCode } from './lazy-code.ts'
  */
 export interface Disks extends Record<never, never> {}
 
+/**
+ * - `start` first kills a process that is still shutting down.
+ * - `stop` kills the process immediately.
+ * - `terminate` sends SIGTERM, which is the same as `stop` unless the process `handlesTermination` and isn't frozen.
+ */
+export type ManageAction = 'start' | 'stop' | 'terminate'
+
 export interface Context {
   readonly now: Micros
   /** The time on this host's clock, to be used for timestamps. Equals `now` unless the clock is skewed. */
@@ -98,10 +105,10 @@ export interface Context {
   activate(process: ProcessId, kind: string, host: HostName): boolean
   /** Lists the processes on this host. Used by its init system. */
   listHostProcesses(): readonly HostProcessInfo[]
-  /** Immediately starts or stops another process on this host. */
-  manage(process: ProcessId, action: 'start' | 'stop'): void
+  /** Starts or stops another process on this host. */
+  manage(process: ProcessId, action: ManageAction): void
   /**
-   * Stops all processes on this host, notifying their peers, and boots the host after `bootMicros`. If
+   * Terminates all processes on this host, notifying their peers, and boots the host after `bootMicros`. If
    * `bootMicros` is null, the host stays off.
    */
   reboot(bootMicros: Micros | null): void
@@ -138,6 +145,8 @@ export interface ProcessDefinition<S = unknown, C = unknown, M extends Message =
   readonly keepalive?: Keepalive
   /** True if an exception in this process must stop the simulation. */
   readonly isPanicFatal?: boolean
+  /** True if the process has shutdown work. After a `terminate` message, it must call `exitCleanly` in bounded time. */
+  readonly handlesTermination?: boolean
   init(id: ProcessId, config: C, start: StartConditions): S
   /** Handles timers, messages and the `start` message that the simulator sends once after `init`. */
   handle(state: S, delivery: Delivery<M>, context: Context): void
@@ -147,6 +156,14 @@ export interface ProcessDefinition<S = unknown, C = unknown, M extends Message =
 export type SimulatorMessage =
   /** First delivery after `init`. */
   { readonly type: 'start' } | Reset
+
+/** SIGTERM, for a process that `handlesTermination`. It is delivered at most once. */
+export interface Terminate {
+  readonly type: 'terminate'
+}
+
+/** Ends a process that has finished its shutdown work. */
+export const exitCleanly = (context: Context): void => context.exit('stopped', null)
 
 /** The connection to `peer` has closed, so the messages with a `seq` up to `upTo` get no response. */
 export interface Reset {

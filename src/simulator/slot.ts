@@ -53,6 +53,8 @@ export interface Slot {
   frozen: boolean
   /** The sequence number (`seq`) of the event that last froze the process. */
   frozenSince: number
+  /** True from SIGTERM until the process exits. */
+  isTerminating: boolean
   /** The most recent starts and stops, oldest first. */
   changes: readonly ProcessChange[]
   /**
@@ -114,7 +116,7 @@ export function recordProcessChange(
 }
 
 /** The information about a process that is visible to its host's init system. */
-export type HostProcessInfo = Pick<Slot, 'id' | 'kind' | 'up' | 'createdAt' | 'changes'>
+export type HostProcessInfo = Pick<Slot, 'id' | 'kind' | 'up' | 'isTerminating' | 'createdAt' | 'changes'>
 
 /** Returns the value of the newest impairment with this name, if any. */
 export function findImpairment({ impairments }: Slot, name: string): ImpairmentValue | undefined {
@@ -149,6 +151,7 @@ export function createSlot(
     up: false,
     frozen: false,
     frozenSince: 0,
+    isTerminating: false,
     changes: NO_CHANGES,
     startSeq: 0,
     disk: undefined,

@@ -13,8 +13,18 @@ interface SupervisionContext extends FaultContext {
   heal(fault: string): boolean
 }
 
-/** The delay before a shutdown, which gives the client that requested it time to receive the response. */
+/** The delay before a shutdown, in which processes do their shutdown work and the client receives its response. */
 const SHUTDOWN_DELAY_MICROS = 100_000
+
+/** Sends SIGTERM to a process that has shutdown work. Returns false if it has none, or can't do it. */
+function beginShutdown(simulator: SupervisionContext, process: ProcessId, cause: number): boolean {
+  const { kind, up, frozen, isTerminating } = simulator.slotOf(process)
+  if (!up || frozen || simulator.definition(kind).handlesTermination !== true) return false
+  if (isTerminating) return true
+  simulator.mutableSlot(process).isTerminating = true
+  simulator.signal(process, { type: 'terminate' }, cause)
+  return true
+}
 
 export const createSupervision = (simulator: SupervisionContext): Supervision => ({
   exit: (process, reason, restartAfterMicros, cause) =>
@@ -30,8 +40,10 @@ export const createSupervision = (simulator: SupervisionContext): Supervision =>
   },
   listHostProcesses: (host) => simulator.slots().filter((slot) => slot.host === host),
   manage(process, action, cause) {
-    if (action === 'stop')
-      return applyPrimitive(simulator, { op: 'crash', process, reason: 'stopped' }, cause)
+    if (action === 'terminate' && beginShutdown(simulator, process, cause)) return
+    if (action !== 'start' || simulator.slotOf(process).isTerminating)
+      applyPrimitive(simulator, { op: 'crash', process, reason: 'stopped' }, cause)
+    if (action !== 'start') return
     // Starting a process manually also heals any fault that was keeping it down.
     const start: FaultPrimitive = { op: 'start', process }
     for (const { id, heal } of simulator.faults)
@@ -39,10 +51,9 @@ export const createSupervision = (simulator: SupervisionContext): Supervision =>
     applyPrimitive(simulator, start, cause)
   },
   reboot(host, bootMicros, cause) {
-    const stops = simulator
-      .slots()
-      .filter((slot) => slot.host === host)
-      .map(({ id }): FaultPrimitive => ({ op: 'crash', process: id, reason: 'stopped' }))
+    const slots = simulator.slots().filter((slot) => slot.host === host)
+    for (const { id } of slots) beginShutdown(simulator, id, cause)
+    const stops = slots.map(({ id }): FaultPrimitive => ({ op: 'crash', process: id, reason: 'stopped' }))
     simulator.schedule([...stops, { op: 'power-off', host }], SHUTDOWN_DELAY_MICROS, cause)
     if (bootMicros !== null)
       simulator.schedule([{ op: 'power-on', host }], SHUTDOWN_DELAY_MICROS + bootMicros, cause)

@@ -12,7 +12,9 @@ import type {
   ProcessId,
   Reset,
   SimulatorMessage,
+  Terminate,
 } from '../../simulator/process.ts'
+import { exitCleanly } from '../../simulator/process.ts'
 import type { TaskState, Token } from '../../simulator/task.ts'
 import { TaskRunner } from '../../simulator/task.ts'
 import type { HttpResponse } from '../api/http.ts'
@@ -72,7 +74,12 @@ import {
 import { getApiserverModule } from './lazy.ts'
 import type { CompactionResult } from './maintenance/background-tasks.ts'
 import { bootstrap, compact, restoreKubernetesService, syncKind } from './maintenance/background-tasks.ts'
-import { RECONCILE_INTERVAL_MICROS, reconcileApiservers } from './maintenance/endpoint-reconciler.ts'
+import {
+  DEREGISTER_TIMEOUT_MICROS,
+  deregisterApiserver,
+  RECONCILE_INTERVAL_MICROS,
+  reconcileApiservers,
+} from './maintenance/endpoint-reconciler.ts'
 import type { WakeMessage } from './perform.ts'
 import { isReady, performEffect } from './perform.ts'
 import { buildPanicRecovery, recoverFromPanic } from './requests/panic.ts'
@@ -105,6 +112,8 @@ const RESTART_MICROS = seconds(1)
 
 type ServerMessage =
   | SimulatorMessage
+  | Terminate
+  | { readonly type: 'shutdown-timeout' }
   | RequestMessage
   | CancelMessage
   | EtcdResponse
@@ -131,6 +140,7 @@ const runner = new TaskRunner<ServerState>({
     bootstrap,
     compact,
     reconcileApiservers,
+    deregisterApiserver,
     restoreKubernetesService,
     /** Reconciles the objects of a kind that the apiserver manages itself. */
     *keepOwnObjects(kind: string) {
@@ -157,6 +167,7 @@ const runner = new TaskRunner<ServerState>({
 export const apiserver: ProcessDefinition<ServerState, ServerConfig, ServerMessage> = {
   kind: 'kube-apiserver',
   keepalive: ETCD_KEEPALIVE,
+  handlesTermination: true,
   echoMessageTypes: ['watch'],
   init: (_id, config, { isRestart, disk }) =>
     createServerState(config, isRestart, disk as ServerState['disk'] | undefined),
@@ -212,6 +223,12 @@ function handle(state: ServerState, delivery: Delivery<ServerMessage>, context: 
       return startReconcilingApiservers(state, context)
     case 'start':
       return start(state, context)
+    case 'terminate':
+      runner.start(state, 'deregisterApiserver', [state.endpointLease], context)
+      context.timer(DEREGISTER_TIMEOUT_MICROS, { type: 'shutdown-timeout' }, { continues: true })
+      return
+    case 'shutdown-timeout':
+      return exitCleanly(context)
     case 'reset':
       return onConnectionReset(state, message, context)
   }
@@ -454,6 +471,7 @@ function onTaskFinished(state: ServerState, task: TaskState, result: unknown, co
       recordRequestMetric(state, task.args[1] as ResourceRoute, response?.status ?? 200)
     finishRequest(state, call, response, context)
   } else if (task.name === 'compact' && result !== null) state.compaction = result as CompactionResult
+  else if (task.name === 'deregisterApiserver') exitCleanly(context)
   else if (task.name === 'reconcileApiservers') {
     state.endpointLease = result as number
     context.timer(RECONCILE_INTERVAL_MICROS, { type: 'reconcile-apiservers' })

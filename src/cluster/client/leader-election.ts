@@ -4,6 +4,7 @@
 import { formatMicroTime } from '../../linux/encodings/time.ts'
 import { micros } from '../../simulator/micros.ts'
 import type { Context, Delivery } from '../../simulator/process.ts'
+import { exitCleanly } from '../../simulator/process.ts'
 import type { Task, TaskState } from '../../simulator/task.ts'
 import { logLeaseAcquired } from '../api/component-container.ts'
 import { hashText } from '../api/formats/hash-text.ts'
@@ -20,8 +21,8 @@ export interface LeaderElectionState {
   leading: boolean
   /** True while an attempt to acquire or renew the Lease is in progress. */
   attempting: boolean
-  /** True once the process has lost the Lease and is about to exit. */
-  stopping: boolean
+  /** Why the process is about to exit, or null if it isn't. */
+  stopping: 'lease-lost' | 'terminated' | null
   /**
    * The last observed Lease. `observedAt` is the local time at which it was seen to change, because
    * timestamps from other hosts aren't trusted.
@@ -76,7 +77,7 @@ export function createLeaderElectionState(
     ...config,
     leading: false,
     attempting: false,
-    stopping: false,
+    stopping: null,
     observed: null,
     observedAt: 0,
     renewDeadline: 0,
@@ -102,6 +103,14 @@ export class LeaderElection<S> {
     this.attempt(state, context)
   }
 
+  /** Handles SIGTERM: a leader releases its Lease, so that its successor doesn't wait for it to expire. Then exits. */
+  terminate(state: S, context: Context): void {
+    const election = this.delegate.state(state)
+    if (!election.leading) return exitCleanly(context)
+    this.stepDown(election, context)
+    this.startRelease(state, 'terminated', context)
+  }
+
   /** Returns true if the delivery was an election timer. */
   handle(state: S, delivery: Delivery, context: Context): boolean {
     const { type } = delivery.message as ElectionMessage
@@ -114,13 +123,14 @@ export class LeaderElection<S> {
   /** Call this when any task finishes. Returns true if it was one of `leaderElectionTasks`. */
   handleTaskFinished(state: S, task: TaskState, result: unknown, context: Context): boolean {
     if (task.name === RELEASE_TASK) {
-      this.delegate.onStoppedLeading(state, context)
+      if (this.delegate.state(state).stopping === 'terminated') exitCleanly(context)
+      else this.delegate.onStoppedLeading(state, context)
       return true
     }
     if (task.name !== ATTEMPT_TASK) return false
     const { acquired, lease } = result as AttemptResult
     const election = this.delegate.state(state)
-    if (election.stopping) return true
+    if (election.stopping !== null) return true
     election.attempting = false
     if (lease !== null && lease.metadata.resourceVersion !== election.observed?.metadata.resourceVersion) {
       election.observed = lease
@@ -136,7 +146,7 @@ export class LeaderElection<S> {
 
   private attempt(state: S, context: Context): void {
     const election = this.delegate.state(state)
-    if (election.attempting || election.stopping) return
+    if (election.attempting || election.stopping !== null) return
     election.attempting = true
     const { namespace, name, identity, observed, observedAt } = election
     const snapshot: ElectionSnapshot = {
@@ -175,11 +185,20 @@ export class LeaderElection<S> {
   private checkDeadline(state: S, context: Context): void {
     const election = this.delegate.state(state)
     if (!election.leading || context.now < election.renewDeadline) return
+    this.stepDown(election, context)
+    if (this.delegate.releaseOnCancel === true) this.startRelease(state, 'lease-lost', context)
+    else this.delegate.onStoppedLeading(state, context)
+  }
+
+  private stepDown(election: LeaderElectionState, context: Context): void {
     election.leading = false
     const holder = election.observed?.spec.holderIdentity ?? ''
     context.cause = context.trace({ type: 'leadership', lease: election.name, leader: false, holder })
-    if (this.delegate.releaseOnCancel !== true) return this.delegate.onStoppedLeading(state, context)
-    election.stopping = true
+  }
+
+  private startRelease(state: S, reason: LeaderElectionState['stopping'], context: Context): void {
+    const election = this.delegate.state(state)
+    election.stopping = reason
     this.delegate.startTask(
       state,
       RELEASE_TASK,

@@ -5,7 +5,7 @@ import type { ProcessId, StartConditions } from '../../simulator/process.ts'
 import type { EtcdOp, KeyValue, MaintenanceOp, MemberOp, RangeOp, TxnOp } from './messages.ts'
 import type { Lessor, Store, WatchHub } from './mvcc/index.ts'
 import { cloneStore, newStore, newWatchHub } from './mvcc/index.ts'
-import type { Raft, RaftDisk, Ready, Snapshot } from './raft/index.ts'
+import type { MemberId, Raft, RaftDisk, Ready, Snapshot } from './raft/index.ts'
 import { createRaft, emptyDisk, memberId } from './raft/index.ts'
 
 export interface MemberConfig {
@@ -124,6 +124,8 @@ export interface MemberState {
   lastMemberOpAt: number
   /** For each peer with an unacknowledged snapshot, the number of ticks since the snapshot was sent. */
   readonly snapshotTicks: Map<string, number>
+  /** Set after SIGTERM. `transferee` is the member to which a leader hands over, if there is one. */
+  shutdown: { readonly transferee: MemberId | null; readonly deadline: number } | null
   /** The last `raft-state` that was recorded. */
   readonly lastReported: ReportedState
   readonly disk: MemberDisk
@@ -183,6 +185,7 @@ export function createMember(
     rejoinedAt: new Map(),
     lastMemberOpAt: 0,
     snapshotTicks: new Map(),
+    shutdown: null,
     lastReported: {
       role: 'follower',
       // Differs from every real term, so that the initial state is traced.

@@ -2,7 +2,13 @@
 // apply loop and watch streams. Not modeled: authentication, most membership changes, and multiple in-flight
 // `Ready` batches.
 import { milliseconds } from '../../simulator/micros.ts'
-import type { Context, Delivery, ProcessDefinition, SimulatorMessage } from '../../simulator/process.ts'
+import type {
+  Context,
+  Delivery,
+  ProcessDefinition,
+  SimulatorMessage,
+  Terminate,
+} from '../../simulator/process.ts'
 import { openDataDirectory } from './data-directory.ts'
 import type { MemberConfig, MemberState } from './member-state.ts'
 import { createMember } from './member-state.ts'
@@ -17,6 +23,7 @@ import type { RaftMessage } from './raft/index.ts'
 import { memberId, reportSnapshot, reportUnreachable, step, tick } from './raft/index.ts'
 import { finishFlush, processReadyBatches } from './ready-loop.ts'
 import { expireLeases, receiveRequest, retryReads, retryWrites, timeOutRequests } from './requests.ts'
+import { beginShutdown, exitIfShutdownIsComplete } from './shutdown.ts'
 import {
   acceptConnection,
   cancelWatch,
@@ -35,18 +42,20 @@ const TICK_MILLIS = 100
 export const TICK = milliseconds(TICK_MILLIS)
 
 type TimerMessage = { readonly type: 'tick' } | { readonly type: 'flushed' } | { readonly type: 'catch-up' }
-type MemberMessage = EtcdMessage | SimulatorMessage | TimerMessage
+type MemberMessage = EtcdMessage | SimulatorMessage | Terminate | TimerMessage
 
 export const etcdMember: ProcessDefinition<MemberState, MemberConfig, MemberMessage> = {
   kind: 'etcd',
   // If a Raft invariant is violated, the rest of the simulation cannot be trusted.
   isPanicFatal: true,
+  handlesTermination: true,
   echoMessageTypes: ['raft', 'etcd-response', 'etcd-watch'],
   init: (_id, config, start) => createMember(config, start),
   handle(state, delivery, context) {
     state.trigger = 0
     receive(state, delivery, context)
     processReadyBatches(state, context)
+    exitIfShutdownIsComplete(state, context)
   },
 }
 
@@ -61,6 +70,8 @@ function receive(
       // Randomize the first tick so that members do not tick simultaneously.
       context.timer(milliseconds(Math.floor(context.random() * TICK_MILLIS)), { type: 'tick' })
       return
+    case 'terminate':
+      return beginShutdown(state, context)
     case 'tick':
       return onTick(state, context)
     case 'flushed':

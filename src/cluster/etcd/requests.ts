@@ -9,7 +9,7 @@ import { buildStatus, defragment } from './quota.ts'
 import { propose, readIndex } from './raft/index.ts'
 
 /** etcd's ReqTimeout: 5 s plus twice the election timeout. */
-const REQUEST_TIMEOUT_MICROS = 7_000_000
+export const REQUEST_TIMEOUT_MICROS = 7_000_000
 /** The delay before a ReadIndex request is retried (etcd's readIndexRetryTime). */
 const READ_RETRY_MICROS = 500_000
 

@@ -182,6 +182,7 @@ function start(state: SchedulerState, context: Context): void {
 function handle(state: SchedulerState, delivery: Delivery, context: Context): void {
   const { message } = delivery
   if (message.type === 'start') start(state, context)
+  else if (message.type === 'terminate') election.terminate(state, context)
   else if (message.type === 'schedule-one') scheduleOne(state, (message as AttemptMessage).uid, host, context)
   else if (message.type === 'binding-cycle') runBindingCycle(state, message as BindingMessage, host, context)
   else if (message.type === 'queue-flush') flushQueue(state, host, context)
@@ -192,6 +193,7 @@ function handle(state: SchedulerState, delivery: Delivery, context: Context): vo
 export const scheduler: ProcessDefinition<SchedulerState, SchedulerConfig, Message> = {
   kind: 'kube-scheduler',
   pingedServerKinds: ['kube-apiserver'],
+  handlesTermination: true,
   init: (_id, config) => init(config),
   handle,
 }

@@ -14,6 +14,8 @@ import type { AttemptResult } from '../storage/guaranteed-update.ts'
 import { guaranteedUpdate } from '../storage/guaranteed-update.ts'
 
 export const RECONCILE_INTERVAL_MICROS = seconds(10)
+/** How long a shutdown waits for `deregisterApiserver`: two intervals, as in controller/kubernetesservice. */
+export const DEREGISTER_TIMEOUT_MICROS = seconds(20)
 const NO_LEASE = 0
 const LEASE_SECONDS = 15
 const LEASE_KEY_PREFIX = '/registry/masterleases/'
@@ -29,19 +31,28 @@ export function* reconcileApiservers(address: string, previousLease: number): Ta
   const isRenewed =
     previousLease !== NO_LEASE && (yield* callEtcdStore({ op: 'lease-keepalive', lease: previousLease })).ok
   const lease = isRenewed ? previousLease : yield* register(address)
-  if (lease === NO_LEASE) return NO_LEASE
+  if (lease !== NO_LEASE) yield* syncEndpoints()
+  return lease
+}
+
+/** Removes an apiserver that is shutting down from the endpoints, without waiting for its key to expire. */
+export function* deregisterApiserver(lease: number): Task<null> {
+  if (lease !== NO_LEASE && (yield* callEtcdStore({ op: 'lease-revoke', lease })).ok) yield* syncEndpoints()
+  return null
+}
+
+function* syncEndpoints(): Task<void> {
   const end = prefixEnd(LEASE_KEY_PREFIX)
   const listResponse = yield* callEtcdStore({
     op: 'range',
     key: LEASE_KEY_PREFIX,
     ...(end === undefined ? {} : { end }),
   })
-  if (!listResponse.ok || listResponse.result.op !== 'range') return lease
+  if (!listResponse.ok || listResponse.result.op !== 'range') return
   const addresses = listResponse.result.kvs.map(({ key }) => key.slice(LEASE_KEY_PREFIX.length))
   const served = getServedKind(SLICES)
   const location = { served, etcdKey: toEtcdKey(served, KUBERNETES_SERVICE_KEY) }
   yield* guaranteedUpdate(location, null, (_state, _context, current) => setEndpoints(current, addresses))
-  return lease
 }
 
 /** Writes this apiserver's key with a new lease. Returns the lease ID, or 0 on failure. */

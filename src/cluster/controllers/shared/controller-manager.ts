@@ -1,5 +1,6 @@
 // kube-controller-manager: elects a leader through a Lease and runs all controllers in the leader, on shared
-// informers. A process that loses the Lease exits and is restarted. Models cmd/kube-controller-manager/app.
+// informers. A process that loses the Lease exits and is restarted. As in 1.35, SIGTERM doesn't release
+// the Lease. Models cmd/kube-controller-manager/app.
 
 import type { Address } from '../../../simulator/address.ts'
 import { assert } from '../../../simulator/assert.ts'

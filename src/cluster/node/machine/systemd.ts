@@ -4,7 +4,7 @@
 
 import type { FileTree } from '../../../linux/files/files.ts'
 import type { Micros } from '../../../simulator/micros.ts'
-import { micros, seconds } from '../../../simulator/micros.ts'
+import { micros, milliseconds, seconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../simulator/process.ts'
 import { processId } from '../../../simulator/process.ts'
@@ -52,6 +52,18 @@ import { findUnitProcess, listUnits } from './units.ts'
 /** The duration of a reboot, from the exit of the last process to the start of the first. */
 const BOOT_MICROS = seconds(15)
 const SAVE_RETRY_DELAY = seconds(1)
+/** systemd's `DefaultTimeoutStopSec`, after which it sends SIGKILL. */
+const STOP_TIMEOUT_MICROS = seconds(90)
+const STOP_POLL_MICROS = milliseconds(10)
+
+/** A `systemctl stop` or `restart` that waits for its service to exit. It is also the timer for the next check. */
+interface StopJob extends Message {
+  readonly type: 'stop-job'
+  readonly client: ProcessId
+  readonly id: number
+  readonly call: Extract<MachineCall, { method: 'Manage' }>
+  readonly deadline: number
+}
 
 /** A timer message that restarts a failed service. */
 interface RestartMessage extends Message {
@@ -65,6 +77,7 @@ type IncomingMessage =
   | CapturedTraversal
   | { readonly type: 'reset'; readonly peer: ProcessId }
   | RestartMessage
+  | StopJob
   | MachineRequestMessage
   | NodeFilesWrittenMessage
   | CriResultMessage
@@ -84,6 +97,8 @@ export function handleSystemd(state: SystemdState, delivery: Delivery, context: 
       if (state.disk.failingUnits[message.unit]?.retryAt === message.at)
         manageUnit(state, message.unit, 'start', context)
       return
+    case 'stop-job':
+      return continueStopJob(state, message, context)
     case 'save-files':
       return saveFiles(state, context)
     case 'node-files-written':
@@ -126,9 +141,23 @@ function handleRequest(
       return startEtcdCall(state.etcdCalls, state.nextId++, { client, callId: id }, call, context)
     case 'Capture':
       return readCapture(state, client, id, call.from, context)
-    default:
-      return sendResult(client, id, executeCall(state, call, context), context)
+    case 'Manage':
+      if (call.order !== 'stop' && call.order !== 'restart') break
+      terminateUnit(call.unit, context)
+      return continueStopJob(
+        state,
+        { type: 'stop-job', client, id, call, deadline: context.now + STOP_TIMEOUT_MICROS },
+        context,
+      )
   }
+  sendResult(client, id, executeCall(state, call, context), context)
+}
+
+function continueStopJob(state: SystemdState, job: StopJob, context: Context): void {
+  const { client, id, call, deadline } = job
+  if (findUnitProcess(call.unit, context)?.isTerminating === true && context.now < deadline)
+    context.timer(STOP_POLL_MICROS, job, { continues: true })
+  else sendResult(client, id, executeCall(state, call, context), context)
 }
 
 function executeCall(
@@ -159,7 +188,8 @@ function executeCall(
       const { processes } = takeSnapshot(state, context)
       const unit = signalProcess(processes, call, context)
       if (unit !== null) {
-        manageUnit(state, unit, 'stop', context)
+        if (call.signal === 'TERM' || call.signal === 'INT') terminateUnit(unit, context)
+        else manageUnit(state, unit, 'stop', context)
         scheduleRestart(state, unit, `${unit}.service: Main process exited, code=killed`, context)
       }
       return { isThere: processes.some(({ pid }) => pid === call.pid) }
@@ -232,6 +262,11 @@ function takeSnapshot({ disk }: SystemdState, context: Context): MachineSnapshot
 }
 
 // ── services ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+function terminateUnit(unit: string, context: Context): void {
+  const process = findUnitProcess(unit, context)
+  if (process !== undefined) context.manage(process.id, 'terminate')
+}
 
 function manageUnit(state: SystemdState, unit: string, action: UnitAction, context: Context): void {
   const { disk } = state

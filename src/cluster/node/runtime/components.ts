@@ -9,6 +9,7 @@ import type { ComponentOutputMessage } from '../../api/component-container.ts'
 import { LEADER_ELECTION_LOST } from '../../api/component-container.ts'
 import { componentImage } from '../../api/release.ts'
 import { parseImage } from '../../images/index.ts'
+import type { ContainerStatus } from './cri.ts'
 import type { ContainerdDisk } from './store.ts'
 
 const REGISTRY = 'registry.k8s.io'
@@ -29,8 +30,8 @@ export function findComponent(image: string, context: Context): HostProcessInfo 
 export function startComponentProcess(image: string, disk: ContainerdDisk, context: Context): void {
   const component = findComponent(image, context)
   if (component?.kind === 'kube-apiserver') disk.apiserverRelease = parseImage(image).tag
-  if (component?.up !== false) return
-  const reason = component.changes.at(-1)?.reason
+  if (component === undefined || (component.up && !component.isTerminating)) return
+  const reason = component.isTerminating ? 'stopped' : component.changes.at(-1)?.reason
   if (reason === 'stopped' || reason === LEADER_ELECTION_LOST) context.manage(component.id, 'start')
 }
 
@@ -50,14 +51,18 @@ export function appendComponentLog(
 
 /**
  * Stops the component's process after its container exits, unless another container of the same component is
- * running.
+ * running. Exit code 0 means that the container got SIGTERM, so the process does its shutdown work first.
  */
-export function stopComponentProcess(image: string, { containers }: ContainerdDisk, context: Context): void {
+export function stopComponentProcess(
+  { image, exitCode }: ContainerStatus,
+  { containers }: ContainerdDisk,
+  context: Context,
+): void {
   const component = findComponent(image, context)
   if (component?.up !== true) return
   for (const { status } of containers.values())
     if (status.state === 'CONTAINER_RUNNING' && findComponent(status.image, context) === component) return
-  context.manage(component.id, 'stop')
+  context.manage(component.id, exitCode === 0 ? 'terminate' : 'stop')
 }
 
 /** Stops all component processes after a reboot, because they must wait for their containers to restart. */

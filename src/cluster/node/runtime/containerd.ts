@@ -446,7 +446,7 @@ function handleProcessExit(state: ContainerdState, message: ExitMessage, context
   )
   if (exit === null) return
   killContainerPrograms(state, message.container, context)
-  stopComponentProcess(exit.status.image, state.disk, context)
+  stopComponentProcess(exit.status, state.disk, context)
   stopPodProcess(state, message.container, context)
   releaseDataLock(state.disk, message.container)
   publish(state, exit.podUid, { kind: 'container', container: exit.status }, context)
