@@ -1,13 +1,14 @@
 // Waits until an object meets a condition, by reading it once and then watching it. Starts over if the watch
-// ends.
+// ends. What happens while the API is unavailable depends on the command's `RetryPolicy`.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import { resourcePath } from '../../cluster/api/resources.ts'
+import type { FailureStatus } from '../../cluster/client/index.ts'
 import { api, sleep } from '../../cluster/client/index.ts'
 import type { JsonObject } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
 import { closeWatch, nextEvent, now, openWatch, printError } from '../shared/effects.ts'
-import { apiFailure, failure } from '../shared/failure.ts'
+import { apiFailure, failure, NO_RESPONSE_CODE } from '../shared/failure.ts'
 import { asJsonObject, getString } from '../shared/fields.ts'
 import type { Target } from './objects.ts'
 
@@ -32,28 +33,78 @@ export function* computeDeadline(timeout: string, defaultTimeout: string): Task<
 }
 
 /**
- * Returns true once the condition is met, or false if the deadline passes first. Throws if the object can't
- * be read or watched, but not if it doesn't exist.
+ * Returns the delay in microseconds before the next attempt, or throws to end the command.
+ * @param failures The number of consecutive failures before this one.
  */
-export function* waitFor(target: Target, condition: Condition, deadline: number | null): Task<boolean> {
-  const { type, namespace, name } = target
-  for (;;) {
-    const result = yield* api.get(type, namespace, name)
-    if (!result.ok && result.status.reason !== 'NotFound') throw apiFailure(result.status)
-    const object = result.ok ? asJsonObject(result.object) : null
-    if (yield* resolveCondition(condition(object))) return true
-    const resourceVersion = getString(object ?? {}, 'metadata', 'resourceVersion')
-    const query = {
-      fieldSelector: `metadata.name=${name}`,
-      ...(resourceVersion === '' ? {} : { resourceVersion }),
-    }
-    const watchResult = yield* openWatch(resourcePath(type, namespace), query)
-    if (!watchResult.ok) throw apiFailure(watchResult.status)
-    const outcome = yield* watchUntil(watchResult.object, condition, deadline)
-    yield* closeWatch(watchResult.object)
-    if (outcome !== 'ended') return outcome === 'done'
-    yield* sleep(RETRY_MICROS)
+export type RetryPolicy = (status: FailureStatus, failures: number) => number
+
+/** For the commands that poll upstream, and end at the first error. */
+export const neverRetry: RetryPolicy = (status) => {
+  throw apiFailure(status)
+}
+
+export const isTransientFailure = ({ code = NO_RESPONSE_CODE }: FailureStatus): boolean =>
+  code === NO_RESPONSE_CODE || code === 429 || code >= 500
+
+/** For the commands that use an informer upstream, which outlasts an outage of any length. */
+export const retryWithBackoff: RetryPolicy = (status, failures) => {
+  if (!isTransientFailure(status)) throw apiFailure(status)
+  return Math.min(RETRY_MICROS * 2 ** failures, MAX_RETRY_MICROS)
+}
+
+/**
+ * Returns true once the condition is met, or false if the deadline passes first. `retry` handles a failure to read or
+ * watch the object. It isn't a failure if the object doesn't exist.
+ */
+export function* waitFor(
+  target: Target,
+  condition: Condition,
+  deadline: number | null,
+  retry: RetryPolicy,
+): Task<boolean> {
+  let checkedVersion: string | null = null
+  // Starting over must not report the same version twice.
+  const checkNewVersion: Condition = (object) => {
+    const version = getString(object ?? {}, 'metadata', 'resourceVersion')
+    if (version === checkedVersion) return false
+    checkedVersion = version
+    return condition(object)
   }
+  for (let failures = 0; ; ) {
+    const outcome = yield* readAndWatch(target, checkNewVersion, deadline)
+    if (outcome === 'done' || outcome === 'deadline') return outcome === 'done'
+    if (outcome === 'ended') failures = 0
+    const delay = outcome === 'ended' ? RETRY_MICROS : retry(outcome, failures++)
+    if (!(yield* sleepBeforeRetry(delay, deadline))) return false
+  }
+}
+
+function* readAndWatch(
+  { type, namespace, name }: Target,
+  condition: Condition,
+  deadline: number | null,
+): Task<WatchOutcome | FailureStatus> {
+  const result = yield* api.get(type, namespace, name)
+  if (!result.ok && result.status.reason !== 'NotFound') return result.status
+  const object = result.ok ? asJsonObject(result.object) : null
+  if (yield* resolveCondition(condition(object))) return 'done'
+  const resourceVersion = getString(object ?? {}, 'metadata', 'resourceVersion')
+  const query = {
+    fieldSelector: `metadata.name=${name}`,
+    ...(resourceVersion === '' ? {} : { resourceVersion }),
+  }
+  const watchResult = yield* openWatch(resourcePath(type, namespace), query)
+  if (!watchResult.ok) return watchResult.status
+  const outcome = yield* watchUntil(watchResult.object, condition, deadline)
+  yield* closeWatch(watchResult.object)
+  return outcome
+}
+
+/** Returns false if the deadline cuts the sleep short. */
+function* sleepBeforeRetry(delayMicros: number, deadline: number | null): Task<boolean> {
+  const remainingMicros = (deadline ?? Number.POSITIVE_INFINITY) - (yield* now())
+  yield* sleep(Math.max(0, Math.min(delayMicros, remainingMicros)))
+  return remainingMicros > delayMicros
 }
 
 /**
@@ -78,23 +129,19 @@ export function* waitWithInformer(
     }
     const error = `failed to list *unstructured.Unstructured: ${list.status.message}`
     yield* printError(`"Failed to watch" err=${JSON.stringify(error)}\n`)
-    const remainingMicros = (deadline ?? Number.POSITIVE_INFINITY) - (yield* now())
-    yield* sleep(Math.max(0, Math.min(delay, remainingMicros)))
-    if (remainingMicros <= delay) return false
+    if (!(yield* sleepBeforeRetry(delay, deadline))) return false
   }
-  return yield* waitFor(target, condition, deadline)
+  return yield* waitFor(target, condition, deadline, retryWithBackoff)
 }
 
 function* resolveCondition(outcome: boolean | Task<boolean>): Task<boolean> {
   return typeof outcome === 'boolean' ? outcome : yield* outcome
 }
 
-/** Returns `done` if the condition is met, `deadline` on timeout, or `ended` if the watch closes or fails. */
-function* watchUntil(
-  watchId: number,
-  condition: Condition,
-  deadline: number | null,
-): Task<'done' | 'deadline' | 'ended'> {
+/** `done` if the condition is met, `deadline` on timeout, or `ended` if the watch closes or fails. */
+type WatchOutcome = 'done' | 'deadline' | 'ended'
+
+function* watchUntil(watchId: number, condition: Condition, deadline: number | null): Task<WatchOutcome> {
   for (;;) {
     const event = yield* nextEvent(watchId, deadline)
     if (event.type === 'DEADLINE') return 'deadline'
@@ -115,9 +162,14 @@ export const deletedCondition =
     object === null || (uid !== '' && getString(object, 'metadata', 'uid') !== uid)
 
 /** Waits until a deleted object is removed, and throws on timeout. */
-export function* waitForDeletion(target: Target, deleteResponse: JsonObject, timeout: string): Task<void> {
+export function* waitForDeletion(
+  target: Target,
+  deleteResponse: JsonObject,
+  timeout: string,
+  retry: RetryPolicy,
+): Task<void> {
   const deadline = yield* computeDeadline(timeout, NO_TIMEOUT)
   const uid = getString(deleteResponse, 'metadata', 'uid') || getString(deleteResponse, 'details', 'uid')
-  if (!(yield* waitFor(target, deletedCondition(uid), deadline)))
+  if (!(yield* waitFor(target, deletedCondition(uid), deadline, retry)))
     throw failure(`timed out waiting for the condition on ${target.type.resource}/${target.name}`)
 }

@@ -5,13 +5,29 @@ import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
-import { computeDeadline, deletedCondition, waitFor } from '../../kubectl/wait-for.ts'
+import type { RetryPolicy } from '../../kubectl/wait-for.ts'
+import {
+  computeDeadline,
+  deletedCondition,
+  isTransientFailure,
+  neverRetry,
+  retryWithBackoff,
+  waitFor,
+} from '../../kubectl/wait-for.ts'
 import { asJsonObject, getArray, getString } from '../../shared/fields.ts'
 import { HelmError } from '../errors.ts'
 import type { Resource } from './objects.ts'
 import { createMultiError } from './objects.ts'
 
 const DEFAULT_TIMEOUT = '5m0s'
+const POLL_MICROS = 2_000_000
+const MAX_RETRIES = 30
+
+/** The readiness poll tolerates a minute of consecutive errors. */
+const retryForOneMinute: RetryPolicy = (status, failures) => {
+  if (!isTransientFailure(status) || failures >= MAX_RETRIES) throw new HelmError(status.message ?? '')
+  return POLL_MICROS
+}
 
 const hasCondition = (object: JsonObject, type: string): boolean =>
   getArray(object, 'status', 'conditions').some(
@@ -60,7 +76,8 @@ export function* waitUntilReady(
   for (const resource of resources) {
     const condition = (object: JsonObject | null): boolean =>
       object !== null && isReady(resource, object, waitForJobs)
-    if (!(yield* waitFor(resource, condition, deadline))) throw new HelmError('context deadline exceeded')
+    if (!(yield* waitFor(resource, condition, deadline, retryForOneMinute)))
+      throw new HelmError('context deadline exceeded')
   }
 }
 
@@ -74,7 +91,7 @@ export function* waitUntilCompleted(resources: readonly Resource[], timeout: str
     if (!['Job', 'Pod'].includes(resource.type.kind)) continue
     const isFinished = (object: JsonObject | null): boolean =>
       object === null || getHookOutcome(object) !== 'running'
-    if (!(yield* waitFor(resource, isFinished, deadline)))
+    if (!(yield* waitFor(resource, isFinished, deadline, retryWithBackoff)))
       throw createMultiError(['timed out waiting for the condition'])
     const result = yield* api.get(resource.type, resource.namespace, resource.name)
     const problem = result.ok ? getHookOutcome(asJsonObject(result.object)) : ''
@@ -100,6 +117,6 @@ function getHookOutcome(object: JsonObject): string {
 export function* waitUntilDeleted(resources: readonly Resource[], timeout: string): Task<void> {
   const deadline = yield* computeDeadline(timeout, DEFAULT_TIMEOUT)
   for (const resource of resources)
-    if (!(yield* waitFor(resource, deletedCondition(''), deadline)))
+    if (!(yield* waitFor(resource, deletedCondition(''), deadline, neverRetry)))
       throw new HelmError('timed out waiting for the condition')
 }

@@ -13,7 +13,7 @@ import { attachOrPrintLog, TERMINAL_INPUT } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { Target } from '../objects.ts'
 import { parseTargets } from '../objects.ts'
-import { computeDeadline, waitFor } from '../wait-for.ts'
+import { computeDeadline, retryWithBackoff, waitFor } from '../wait-for.ts'
 import { printAttachNotice } from './attach-notice.ts'
 
 export function* handleAttachPod(invocation: Invocation, createdPod: JsonObject): Task<void> {
@@ -29,7 +29,7 @@ export function* handleAttachPod(invocation: Invocation, createdPod: JsonObject)
       const deleted = yield* api.delete(PODS, namespace, name)
       if (deleted.ok && !flags.bool('quiet'))
         yield* print(`pod "${name}" deleted from ${namespace} namespace\n`)
-      yield* waitFor(target, (object) => object === null, yield* computeDeadline('', '1m'))
+      yield* waitFor(target, (object) => object === null, yield* computeDeadline('', '1m'), retryWithBackoff)
     }
   }
 }
@@ -51,6 +51,7 @@ function* waitAndAttach({ flags, stdin }: Invocation, target: Target, namespace:
       return object === null || isReadyOrFinished(pod)
     },
     deadline,
+    retryWithBackoff,
   )
   if (!hasStarted) throw failure('timed out waiting for the condition')
   const [container] = getArray(pod, 'spec', 'containers')

@@ -14,7 +14,7 @@ import { attachOrPrintLog, TERMINAL_INPUT } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { ResourceInfo, Target } from '../objects.ts'
 import { createObject, forEachObject, resolveManifestTarget, toObjectTarget } from '../objects.ts'
-import { waitFor } from '../wait-for.ts'
+import { retryWithBackoff, waitFor } from '../wait-for.ts'
 import { printAttachNotice } from './attach-notice.ts'
 import {
   buildEphemeralContainer,
@@ -170,6 +170,7 @@ function* attachIfRequested(
       return object === null || running !== undefined || terminated !== undefined
     },
     null,
+    retryWithBackoff,
   )
   const usesTty = flags.bool('tty') && stdin === null
   if (flags.bool('tty')) yield* printAttachNotice(flags)

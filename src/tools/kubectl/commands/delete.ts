@@ -16,7 +16,7 @@ import { dryRunSuffix, getDryRunStrategy } from '../dry-run.ts'
 import type { Target } from '../objects.ts'
 import { findTargets, sendWriteRequest } from '../objects.ts'
 import { qualifiedName } from '../resource-types.ts'
-import { waitForDeletion } from '../wait-for.ts'
+import { retryWithBackoff, waitForDeletion } from '../wait-for.ts'
 
 const FORCE_WARNING =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n'
@@ -125,7 +125,7 @@ function* runDelete(invocation: Invocation): Task<void> {
 /** Waits until the object is removed, unless the user lacks permission to read it. */
 function* waitIfAllowed(target: Target, response: JsonObject, timeout: string): Task<void> {
   try {
-    yield* waitForDeletion(target, response, timeout)
+    yield* waitForDeletion(target, response, timeout, retryWithBackoff)
   } catch (error) {
     if (!(error instanceof CommandFailure && error.stderr.includes('(Forbidden)'))) throw error
   }

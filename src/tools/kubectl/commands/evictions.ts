@@ -12,6 +12,7 @@ import type { Invocation } from '../command.ts'
 import type { Target } from '../objects.ts'
 import { sendWriteRequest } from '../objects.ts'
 import { findType } from '../resource-types.ts'
+import type { RetryPolicy } from '../wait-for.ts'
 import { computeDeadline, deletedCondition, NO_TIMEOUT, waitFor } from '../wait-for.ts'
 
 const RETRY_MICROS = 5_000_000
@@ -70,9 +71,12 @@ export function* deleteOrEvictPods(
 const earliestDeadline = (a: number | null, b: number | null): number | null =>
   a === null || b === null ? (a ?? b) : Math.min(a, b)
 
-const terminationTimedOut = ({ name, namespace }: Target): PendingPod => ({
-  name,
-  reason: `error when waiting for pod "${name}" in namespace "${namespace ?? ''}" to terminate: context deadline exceeded`,
+const waitErrorPrefix = ({ name, namespace }: Target): string =>
+  `error when waiting for pod "${name}" in namespace "${namespace ?? ''}" to terminate`
+
+const terminationTimedOut = (target: Target): PendingPod => ({
+  name: target.name,
+  reason: `${waitErrorPrefix(target)}: context deadline exceeded`,
 })
 
 const evictionErrorPrefix = ({ name, namespace }: Target): string =>
@@ -90,10 +94,15 @@ function* waitForDelete(
   operation: string,
 ): Task<readonly PodRef[]> {
   const remainingPods: PodRef[] = []
-  for (const pod of terminatingPods)
-    if (yield* waitFor(pod.target, deletedCondition(pod.uid), deadline))
+  for (const pod of terminatingPods) {
+    // Upstream polls, and gives up at the first error.
+    const giveUp: RetryPolicy = ({ message = '' }) => {
+      throw failure(`${waitErrorPrefix(pod.target)}: ${message}`)
+    }
+    if (yield* waitFor(pod.target, deletedCondition(pod.uid), deadline, giveUp))
       yield* print(`pod/${pod.target.name} ${operation}\n`)
     else remainingPods.push(pod)
+  }
   return remainingPods
 }
 

@@ -26,7 +26,7 @@ import {
 import { PRINT_FLAGS } from '../print/format.ts'
 import type { ResultPrinter } from '../print/result.ts'
 import { createResultPrinter } from '../print/result.ts'
-import { waitForDeletion } from '../wait-for.ts'
+import { neverRetry, waitForDeletion } from '../wait-for.ts'
 import { formatDeletedMessage } from './delete.ts'
 import { LAST_APPLIED, withLastApplied } from './last-applied.ts'
 
@@ -94,7 +94,7 @@ function* deleteAndWait({ flags }: Invocation, target: Target): Task<void> {
   if (!deleted.ok && deleted.status.reason === 'NotFound') return
   if (!deleted.ok) throw apiFailure(deleted.status, `error when deleting "${target.source ?? ''}"`)
   yield* print(`${formatDeletedMessage(target)}\n`)
-  yield* waitForDeletion(target, asJsonObject(deleted.object), flags.text('timeout'))
+  yield* waitForDeletion(target, asJsonObject(deleted.object), flags.text('timeout'), neverRetry)
 }
 
 /** Removes the `resourceVersion` and `uid`, which identify the deleted object. */

@@ -15,7 +15,7 @@ import { PRINT_FLAGS } from '../print/format.ts'
 import { parseObjectPath } from '../print/json-path.ts'
 import { createResultPrinter } from '../print/result.ts'
 import { withGroup } from '../resource-types.ts'
-import { computeDeadline, waitFor, waitWithInformer } from '../wait-for.ts'
+import { computeDeadline, neverRetry, retryWithBackoff, waitFor, waitWithInformer } from '../wait-for.ts'
 
 /** Returns whether the object is in the desired state. `object` is null if it does not exist. */
 type WaitPredicate = (object: JsonObject | null) => boolean
@@ -105,6 +105,7 @@ function* runWait(invocation: Invocation): Task<void> {
   // A timeout of zero in any unit, such as `0` or `0s`, checks the condition once.
   const checkOnce = /^[+-]?0/.test(timeout) && !/[1-9]/.test(timeout)
   const deadline = checkOnce ? yield* now() : yield* computeDeadline(timeout, '30s')
+  const retry = checkOnce || forFlag.toLowerCase() === 'create' ? neverRetry : retryWithBackoff
   const targets = yield* findTargets(invocation)
   if (targets.length === 0 && forFlag.toLowerCase() !== 'delete') throw failure('no matching resources found')
   yield* visitAll(targets, function* (target) {
@@ -114,8 +115,10 @@ function* runWait(invocation: Invocation): Task<void> {
       lastSeen = object ?? lastSeen
       return predicate(object)
     }
-    const waitUntilMet = checkOnce || mayBeAbsent ? waitFor : waitWithInformer
-    if (!(yield* waitUntilMet(target, condition, deadline))) throw conditionNotMetError(target, checkOnce)
+    const isMet = yield* checkOnce || mayBeAbsent
+      ? waitFor(target, condition, deadline, retry)
+      : waitWithInformer(target, condition, deadline)
+    if (!isMet) throw conditionNotMetError(target, checkOnce)
     // `--for=delete` prints nothing for an object that was already absent when the wait began.
     if (lastSeen !== null) yield* printResult(withTypeMeta(target.type, lastSeen), 'condition met')
   })
