@@ -58,10 +58,12 @@ export function* findTypes(text: string): Task<readonly ResourceType[]> {
     const select = (candidates: readonly ResourceType[]): readonly ResourceType[] => {
       const match = candidates.find((type) => matches(type, name))
       if (match !== undefined) return [match]
-      return candidates.filter((type) => type.categories.includes(name) && !LEGACY_TYPES.includes(type))
+      return selectPreferredVersions(candidates).filter(
+        (type) => type.categories.includes(name) && !LEGACY_TYPES.includes(type),
+      )
     }
     const builtIn = select([...BUILT_IN_TYPES, ...LEGACY_TYPES])
-    const selected = builtIn.length > 0 ? builtIn : select(yield* discover())
+    const selected = builtIn.length > 0 ? builtIn : select(yield* discoverAllVersions())
     if (selected.length === 0) throw unknownType(name)
     for (const type of selected) types.add(type)
   }
@@ -72,7 +74,7 @@ export function* findType(text: string): Task<ResourceType> {
   const name = text.toLowerCase()
   const builtIn = [...BUILT_IN_TYPES, ...LEGACY_TYPES].find((type) => matches(type, name))
   if (builtIn !== undefined) return builtIn
-  const servedTypes = yield* discover()
+  const servedTypes = yield* discoverAllVersions()
   const match = servedTypes.find((type) => matches(type, name))
   if (match === undefined) throw unknownType(text)
   return match
@@ -83,11 +85,9 @@ export function* findTypeByKind(apiVersion: string, kind: string): Task<Resource
   const { group, version } = parseGroupVersion(apiVersion)
   const matchesKind = (type: ResourceType): boolean =>
     type.group === group && type.version === version && type.kind === kind
-  const match =
-    [...BUILT_IN_TYPES, ...LEGACY_TYPES].find(matchesKind) ?? (yield* discover()).find(matchesKind)
-  if (match !== undefined || group === '') return match
-  // The kind may be served in a version other than the preferred one.
-  return (yield* discoverGroupVersion(`/apis/${apiVersion}`, group, version)).find(matchesKind)
+  return (
+    [...BUILT_IN_TYPES, ...LEGACY_TYPES].find(matchesKind) ?? (yield* discoverAllVersions()).find(matchesKind)
+  )
 }
 
 /**
@@ -96,6 +96,17 @@ export function* findTypeByKind(apiVersion: string, kind: string): Task<Resource
  * @param unavailable Collects the group versions that respond with 503, such as `metrics.k8s.io/v1beta1`.
  */
 export function* discover(unavailable: string[] = []): Task<readonly ResourceType[]> {
+  return selectPreferredVersions(yield* discoverAllVersions(unavailable))
+}
+
+const selectPreferredVersions = (types: readonly ResourceType[]): readonly ResourceType[] =>
+  types.filter(
+    (type) =>
+      types.find(({ group, resource }) => group === type.group && resource === type.resource) === type,
+  )
+
+/** Lists each resource type once for each of its versions, with the preferred version first. */
+function* discoverAllVersions(unavailable: string[] = []): Task<readonly ResourceType[]> {
   const core = yield* discoverGroupVersion('/api/v1', '', 'v1')
   const groups = yield* fetchDiscovery('/apis')
   const types = [...core]
@@ -104,19 +115,10 @@ export function* discover(unavailable: string[] = []): Task<readonly ResourceTyp
     if (!isJsonObject(entry) || typeof entry.name !== 'string') continue
     const preferred = getString(asJsonObject(entry.preferredVersion), 'version') || 'v1'
     const versions = getArray(entry, 'versions').map((versionEntry) => getString(versionEntry, 'version'))
-    const groupTypes: ResourceType[] = []
-    for (const version of new Set([preferred, ...versions])) {
-      const servedTypes = yield* discoverGroupVersion(
-        `/apis/${entry.name}/${version}`,
-        entry.name,
-        version,
-        unavailable,
+    for (const version of new Set([preferred, ...versions]))
+      types.push(
+        ...(yield* discoverGroupVersion(`/apis/${entry.name}/${version}`, entry.name, version, unavailable)),
       )
-      groupTypes.push(
-        ...servedTypes.filter(({ resource }) => !groupTypes.some((type) => type.resource === resource)),
-      )
-    }
-    types.push(...groupTypes)
   }
   return types
 }
