@@ -159,3 +159,59 @@ template: {spec: {containers: [{name: c, image: nginx}]}}
   terminal.run(3)
   expect(terminal.type('kubectl get podtemplates -o name').stdout).toBe(remaining)
 })
+
+/** Creates the Widget `a`. Its kind is stored as v1, but v2 is preferred. */
+function createTerminalWithTwoVersions(): Terminal {
+  const terminal = new Terminal(1)
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'ws.x.test' },
+    spec: {
+      group: 'x.test',
+      scope: 'Namespaced',
+      names: { plural: 'ws', kind: 'Widget', categories: ['parts'] },
+      versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
+    },
+  }
+  const files = {
+    'crd.json': JSON.stringify(crd),
+    'a.yaml': 'apiVersion: x.test/v1\nkind: Widget\nmetadata: {name: a}\n',
+  }
+  terminal.type('kubectl create -f crd.json; sleep 1; kubectl create -f a.yaml', files)
+  return terminal
+}
+
+test('a resource name can select a version other than the preferred one', () => {
+  const terminal = createTerminalWithTwoVersions()
+  const getVersion = (line: string): string =>
+    terminal.type(`kubectl ${line} -o jsonpath={..apiVersion}`).stdout.match(/x\.test\/v\d/)?.[0] ?? ''
+  for (const line of ['get ws.v1.x.test', 'get Widget.v1.x.test/a', 'label ws.v1.x.test a b=c'])
+    expect(getVersion(line), line).toBe('x.test/v1')
+  for (const line of ['get ws', 'get ws.x.test a']) expect(getVersion(line), line).toBe('x.test/v2')
+  expect(terminal.type('kubectl get parts -o name').stdout).toBe('widget.x.test/a\n')
+  expect(terminal.type('kubectl get ws.v3.x.test').stderr).toContain("doesn't have a resource type")
+  expect(terminal.type('kubectl delete ws.v1.x.test a').exitCode).toBe(0)
+})
+
+test('the garbage collector watches the preferred version, so it needs the conversion webhook', () => {
+  const terminal = createTerminalWithTwoVersions()
+  const patch = (object: string, body: object): unknown =>
+    terminal.type(`kubectl patch ${object} --type=merge -p '${JSON.stringify(body)}'`)
+  const exists = (): boolean =>
+    terminal.type('kubectl get --raw /apis/x.test/v1/namespaces/default/ws/a').exitCode === 0
+  const uid = terminal.type('kubectl create configmap owner -o jsonpath={.metadata.uid}').stdout
+  patch('ws/a', {
+    metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid }] },
+  })
+  const clientConfig = { service: { namespace: 'default', name: 'absent' } }
+  const webhook = { conversionReviewVersions: ['v1'], clientConfig }
+  patch('crd/ws.x.test', { spec: { conversion: { strategy: 'Webhook', webhook } } })
+  terminal.type('ssh control-plane-1 systemctl restart kube-controller-manager; sleep 30')
+  terminal.type('kubectl delete configmap owner; sleep 50')
+  expect(exists()).toBe(true)
+  patch('crd/ws.x.test', { spec: { conversion: { strategy: 'None', webhook: null } } })
+  terminal.run(90)
+  expect(exists()).toBe(false)
+})

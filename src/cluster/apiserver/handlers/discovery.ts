@@ -4,6 +4,7 @@
 import type { LazyCode } from '../../../simulator/lazy-code.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
 import { pathNotFound } from '../../api/status.ts'
+import { compareVersionPriority } from '../../api/version-priority.ts'
 import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
 import { respond, respondStatus } from '../http/responses.ts'
 import type { GroupVersion } from '../kinds/api-service/definition.ts'
@@ -126,31 +127,14 @@ const BUILT_IN_KINDS: readonly KindDefinition[] = [
   ...VIRTUAL_KINDS,
 ]
 
-/** In ascending order. A stable version has no suffix. */
-const MATURITY = ['alpha', 'beta', '']
-const NONSTANDARD_MATURITY = -1
-
-function rankVersion(version: string): readonly [maturity: number, major: number, minor: number] {
-  const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
-  if (major === undefined) return [NONSTANDARD_MATURITY, 0, 0]
-  return [MATURITY.indexOf(maturity), Number(major), Number(minor)]
-}
-
-/**
- * Stable versions come before betas and alphas, higher numbers first, and other names last. Models
- * CompareKubeAwareVersionStrings.
- */
-function compareVersionPriority({ version: a }: GroupVersion, { version: b }: GroupVersion): number {
-  const ranksOfA = rankVersion(a)
-  const rankDifferences = rankVersion(b).map((rank, i) => rank - (ranksOfA[i] ?? 0))
-  const alphabeticalOrder = a < b ? -1 : Number(a > b)
-  return rankDifferences.find((difference) => difference !== 0) ?? alphabeticalOrder
-}
-
 function buildGroupDocument(group: string, dynamicKinds: readonly GroupVersion[]): object {
   const versions = [
     ...new Set(
-      [...BUILT_IN_KINDS, ...REVIEW_KINDS, ...[...dynamicKinds].sort(compareVersionPriority)]
+      [
+        ...BUILT_IN_KINDS,
+        ...REVIEW_KINDS,
+        ...[...dynamicKinds].sort((a, b) => compareVersionPriority(a.version, b.version)),
+      ]
         .filter((kind) => kind.group === group)
         .map((kind) => kind.version),
     ),

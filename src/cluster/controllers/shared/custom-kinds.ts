@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { compareVersionPriority } from '../../api/version-priority.ts'
 
 interface CustomResourceDefinition extends KubeObject {
   readonly spec: {
@@ -27,7 +28,7 @@ export const CUSTOM_RESOURCE_DEFINITIONS = resourceRef<CustomResourceDefinition>
 // cache: resource references, keyed by the frozen CRD spec.
 const refsBySpec = new WeakMap<CustomResourceDefinition['spec'], ResourceRef<KubeObject> | null>()
 
-/** Returns one served version of each kind. One is enough because all versions expose the same objects. */
+/** Returns the preferred version of each kind, as discovery does. Unlike the storage version, it can need conversion. */
 export const listCustomKinds = (
   definitions: readonly CustomResourceDefinition[],
 ): readonly ResourceRef<KubeObject>[] =>
@@ -43,9 +44,8 @@ function buildResourceRef({
   names,
   versions,
 }: CustomResourceDefinition['spec']): ResourceRef<KubeObject> | null {
-  const servedVersions = versions.filter(({ served }) => served)
-  // Prefer the storage version, which needs no conversion webhook.
-  const version = (servedVersions.find(({ storage }) => storage) ?? servedVersions[0])?.name
+  const servedVersions = versions.filter(({ served }) => served).map(({ name }) => name)
+  const [version] = servedVersions.sort(compareVersionPriority)
   if (version === undefined) return null
   const { plural: resource, kind } = names
   const namespaced = scope === 'Namespaced'
