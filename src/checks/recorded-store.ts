@@ -97,7 +97,7 @@ export class RecordedStore {
     if (object === null) {
       this.byKey.delete(key)
       this.byResource.get(resource)?.delete(key)
-    } else this.put({ key, resource, object, revision })
+    } else this.put({ key, resource, object, revision: event.modRevision ?? revision })
     if (!isApiObject(object ?? previous?.object)) return undefined
     return { event, revision, key, resource, object, previous }
   }

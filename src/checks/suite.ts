@@ -11,6 +11,8 @@ const MAX_VIOLATIONS_PER_CHECK = 20
 
 const NO_VIOLATIONS: readonly Violation[] = Object.freeze([])
 
+const isEtcdCheck = ({ name }: Check): boolean => /^(?:etcd|raft)-/.test(name)
+
 interface ActiveCheck {
   readonly name: string
   readonly run: CheckRun
@@ -19,7 +21,7 @@ interface ActiveCheck {
 
 export class Suite {
   readonly violations: Violation[] = []
-  private readonly checks: readonly Check[]
+  private checks: readonly Check[]
   private recorded = new RecordedStore()
   private activeChecks: readonly ActiveCheck[] = []
   private changeSubscribers: readonly ActiveCheck[] = []
@@ -65,6 +67,8 @@ export class Suite {
     this.lastEvent = event
     if (!isMessage(event) && event.type === 'restored') {
       this.restoreSeq = event.seq
+      // Kubernetes' invariants assume that the revision never goes back, because stale caches break them.
+      if (event.revision < this.recorded.revision) this.checks = this.checks.filter(isEtcdCheck)
       this.reset()
     }
     if (event.type === 'storage' && !isMessage(event)) {

@@ -70,7 +70,7 @@ export class TraceRecorder {
     const seq = ++this.seq
     if (!this.options.ignoredEventTypes.has(event.type)) {
       const recorded =
-        event.type === 'storage'
+        event.type === 'storage' && event.modRevision === undefined
           ? createStorageEvent(seq, at, process, cause, event)
           : { seq, at, process, cause, ...event }
       this.options.onEvent(recorded, this.digest)

@@ -66,10 +66,12 @@ export type LocalEvent =
       readonly op: 'put' | 'delete'
       readonly object: unknown
       readonly previous: unknown
+      /** For a restored key, the earlier revision at which it was last written. */
+      readonly modRevision?: number
     }
   /**
    * etcd restarted from a backup or with an empty store. The `storage` events caused by this event report the
-   * removed keys and all remaining keys.
+   * removed keys and all remaining keys. `revision` can be lower than earlier ones, which are then used again.
    */
   | { readonly type: 'restored'; readonly revision: number }
   /**

@@ -4,7 +4,7 @@
 
 import type { NetworkResponse } from '../../linux/sockets/requests.ts'
 import type { Micros } from '../../simulator/micros.ts'
-import { minutes, seconds } from '../../simulator/micros.ts'
+import { minutes } from '../../simulator/micros.ts'
 import type {
   Context,
   Delivery,
@@ -26,13 +26,7 @@ import type { EtcdConnected, EtcdEvent, EtcdResponse, EtcdWatchResponse } from '
 import { isNetworkResponse, matchResponse } from '../network/pending-requests.ts'
 import { resolveRoute } from './custom-objects/custom-routes.ts'
 import type { EtcdCallResult, EtcdDeadlineTimer } from './etcd/etcd-client.ts'
-import {
-  abortCalls,
-  expireCalls,
-  handleEtcdResponse,
-  isSameCluster,
-  sendWaitingCalls,
-} from './etcd/etcd-client.ts'
+import { abortCalls, expireCalls, handleEtcdResponse, sendWaitingCalls } from './etcd/etcd-client.ts'
 import type { EtcdConnectionTimer } from './etcd/etcd-connections.ts'
 import {
   completeHandshake,
@@ -108,7 +102,6 @@ import { endWatch, removeClientWatches, removeWatch } from './watches/open-watch
 import { toWebhookResult } from './webhooks/webhook-client.ts'
 
 const COMPACTION_MICROS = minutes(5)
-const RESTART_MICROS = seconds(1)
 
 type ServerMessage =
   | SimulatorMessage
@@ -184,7 +177,6 @@ function handle(state: ServerState, delivery: Delivery<ServerMessage>, context: 
     case 'request':
       return acceptRequest(state, delivery.seq, delivery.from, message, context)
     case 'etcd-response':
-      if (!isSameCluster(state.etcd, message)) return restart(context)
       return handleEtcdResponse(state, message, context, resumeWithEtcdResult)
     case 'etcd-watch':
       return onEtcdWatchResponse(state, message, context)
@@ -351,15 +343,6 @@ function start(state: ServerState, context: Context): void {
   )
   startCompaction(state, context)
   if (state.hasPeers) startReconcilingApiservers(state, context)
-}
-
-/**
- * Restarts the apiserver because its caches hold objects from a different etcd cluster. A real apiserver
- * keeps serving the stale objects, which is why the Kubernetes documentation recommends a restart after
- * restoring etcd.
- */
-function restart(context: Context): void {
-  context.exit('etcd has other data', RESTART_MICROS)
 }
 
 function startReconcilingApiservers(state: ServerState, context: Context): void {

@@ -1,7 +1,9 @@
 // Loads a member's data from the directory named on its command line. Users can restore a snapshot into a
 // directory and point etcd at it. A member that runs as a system service always uses the same directory.
 
+import { deepFreeze } from '../../simulator/plain-data.ts'
 import type { Context } from '../../simulator/process.ts'
+import type { EtcdSnapshotContents } from '../api/etcd-data-file.ts'
 import { INITIAL_DATA_ID, parseDataFile } from '../api/etcd-data-file.ts'
 import { applyCommand } from './apply.ts'
 import type { Command, MemberDisk, MemberState } from './member-state.ts'
@@ -25,6 +27,9 @@ interface ContainerdDisk {
 /** The TTL assigned to every restored lease, which equals the TTL of Kubernetes Events. */
 const RESTORED_LEASE_TTL_SECONDS = 3_600
 
+/** A new etcd starts at revision 1. */
+const EMPTY_DIRECTORY: EtcdSnapshotContents<KeyValue> = { revision: 1, kvs: [] }
+
 export function openDataDirectory(state: MemberState, context: Context): void {
   const containerdDisk: ContainerdDisk | undefined = context.localDisk('containerd')
   if (containerdDisk?.etcdData === undefined) return
@@ -33,29 +38,26 @@ export function openDataDirectory(state: MemberState, context: Context): void {
 }
 
 /**
- * Replaces the store with the keys of the data directory, unless the member already uses that directory. The
- * revision is incremented and becomes every key's `modRevision`, so clients cannot confuse old and new
- * revisions. This matches `etcdutl snapshot restore --bump-revision --mark-compacted`.
+ * Replaces the store with the contents of the data directory, unless the member already uses that directory. The
+ * revision goes back too, unless the restore bumped it. Clients aren't told: a watch that resumes at a later revision
+ * just receives nothing until the store gets there.
  */
 function switchDataDirectory(state: MemberState, dataFileText: string, context: Context): void {
   const file = parseDataFile<KeyValue>(dataFileText)
   const { dataFileId = INITIAL_DATA_ID, otherDirectories = {} } = state.disk
   if (file === null || file.id === dataFileId) return
   replayLog(state, context)
-  const previousKvs = listKeyValues(state.store)
-  const revision = state.store.revision + 1
-  // Save the keys of the directory being left, so that switching back to it finds them again.
-  const { [file.id]: savedKvs, ...remainingDirectories } = { ...otherDirectories, [dataFileId]: previousKvs }
-  const kvs = (savedKvs ?? file.contents?.kvs ?? []).map((kv) =>
-    Object.freeze({ ...kv, modRevision: revision }),
-  )
+  const previous = Object.freeze({ revision: state.store.revision, kvs: listKeyValues(state.store) })
+  // Save the contents of the directory being left, so that switching back to it finds them again.
+  const { [file.id]: saved, ...remainingDirectories } = { ...otherDirectories, [dataFileId]: previous }
+  const { revision, kvs } = deepFreeze(saved ?? file.contents ?? EMPTY_DIRECTORY)
   const disk = {
     ...createDiskFromStore(createStoreFromKeyValues(kvs, revision, RESTORED_LEASE_TTL_SECONDS)),
     dataFileId: file.id,
     otherDirectories: remainingDirectories,
   }
   Object.assign(state, createMember(state, { disk, isRestart: true, now: context.now }))
-  traceRestore(previousKvs, kvs, revision, context)
+  traceRestore(previous.kvs, kvs, revision, context)
 }
 
 /** Applies the committed log entries. Right after startup, the store only reflects the last snapshot. */
@@ -98,7 +100,7 @@ function traceRestore(
   for (const [key, previous] of previousValues)
     if (!restoredKeys.has(key))
       context.trace({ type: 'storage', revision, key, op: 'delete', object: null, previous })
-  for (const { key, value: object } of kvs)
+  for (const { key, value: object, modRevision } of kvs)
     context.trace({
       type: 'storage',
       revision,
@@ -106,6 +108,7 @@ function traceRestore(
       op: 'put',
       object,
       previous: previousValues.get(key) ?? null,
+      modRevision,
     })
   context.cause = cause
 }

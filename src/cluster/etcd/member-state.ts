@@ -2,6 +2,7 @@
 // disk.
 import { IdMap } from '../../simulator/collections/id-map.ts'
 import type { ProcessId, StartConditions } from '../../simulator/process.ts'
+import type { EtcdSnapshotContents } from '../api/etcd-data-file.ts'
 import type { EtcdOp, KeyValue, MaintenanceOp, MemberOp, RangeOp, TxnOp } from './messages.ts'
 import type { Lessor, Store, WatchHub } from './mvcc/index.ts'
 import { cloneStore, newStore, newWatchHub } from './mvcc/index.ts'
@@ -142,7 +143,7 @@ interface DatabaseFile {
 export interface MemberDisk extends RaftDisk {
   /** The ID of the current `EtcdDataFile`. Absent if the member has never switched directories. */
   readonly dataFileId?: string
-  readonly otherDirectories?: Readonly<Record<string, readonly KeyValue[]>>
+  readonly otherDirectories?: Readonly<Record<string, EtcdSnapshotContents<KeyValue>>>
   /** Absent if no quota was ever configured, in which case the size is not tracked. */
   file?: DatabaseFile
 }

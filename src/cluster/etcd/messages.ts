@@ -151,11 +151,6 @@ export interface EtcdResponse {
   /** The store's revision at the time of the response, as in etcd's response header. */
   readonly revision: number
   readonly raftTerm: number
-  /**
-   * The cluster ID. Absent for the originally installed cluster. Restoring a backup creates a cluster with a
-   * new ID.
-   */
-  readonly cluster?: string
   readonly result: OpResult | null
   /** etcd's error message, such as "etcdserver: request timed out", or null on success. */
   readonly error: string | null

@@ -174,8 +174,7 @@ export function respond(
     result: deepFreeze(result),
     error,
   }
-  const { dataFileId: cluster } = state.disk
-  context.send(client, Object.freeze(cluster === undefined ? response : { ...response, cluster }))
+  context.send(client, Object.freeze(response))
 }
 
 export function timeOutRequests(state: MemberState, context: Context): void {

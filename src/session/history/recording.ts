@@ -298,6 +298,7 @@ export class Recording implements CauseLookup {
 
   /** True if another etcd member has already reported this storage change. */
   private isDuplicateStorageEvent(event: TraceEvent): boolean {
+    if (event.type === 'restored') this.newestRevision = { revision: 0, process: '' }
     if (event.type !== 'storage' || !('revision' in event)) return false
     const { revision, process } = event
     const isDuplicate =

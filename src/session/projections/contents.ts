@@ -38,6 +38,8 @@ function reduce(state: Contents, event: TraceEvent): Contents {
   switch (event.type) {
     case 'storage':
       return reduceStorage(state, event)
+    case 'restored':
+      return { ...state, revision: 0 }
     case 'files':
       return reduceFiles(state, event)
     case 'runtime':

@@ -73,6 +73,7 @@ export const customResourcesView: View<State, CustomResourcesView> = {
 
 function reduce(state: State, event: TraceEvent): State {
   if (isMessage(event)) return state.kinds.length === 0 ? state : reduceMessage(state, event)
+  if (event.type === 'restored') return { ...state, revision: 0 }
   if (event.type === 'storage') return reduceStorage(state, event)
   if (event.type !== 'reconcile' || event.step !== 'start') return state
   return updateResources(state, (entry) =>

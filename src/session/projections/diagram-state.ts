@@ -29,6 +29,8 @@ export interface ProcessView {
    * if it has never exited.
    */
   readonly lastExit?: { readonly reason: string; readonly at: number }
+  /** True if etcd's revision went back while the process was running, so that its cache can be stale. */
+  readonly predatesRestore?: boolean
   /** Whether this replica holds the leader election Lease. Null for components that don't use one. */
   readonly leader: boolean | null
   /** The dependency that blocks a running controller manager or scheduler, or null if there is none. */

@@ -198,6 +198,8 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
   switch (event.type) {
     case 'storage':
       return reduceStorage(diagram, event)
+    case 'restored':
+      return reduceRestore(diagram, event.revision)
     case 'runtime':
       return reduceRuntime(diagram, event)
     case 'probe':
@@ -313,6 +315,14 @@ function updateProcess(diagram: DiagramTables, id: string, fields: Partial<Proce
     : withTable(diagram, 'processes', diagram.processes.put(id, { ...process, ...fields }))
 }
 
+function reduceRestore(diagram: DiagramTables, revision: number): DiagramTables {
+  let next = withTable(diagram, 'counters', diagram.counters.put('revision', revision))
+  if (revision >= (diagram.counters.get('revision') ?? 0)) return next
+  for (const { id, kind, up } of diagram.processes.values())
+    if (up && kind !== 'etcd') next = updateProcess(next, id, { predatesRestore: true })
+  return next
+}
+
 /** A stopped member keeps its term, its vote and its log on its disk. */
 const STOPPED_MEMBER = { role: 'follower', leader: '' } as const
 
@@ -323,7 +333,7 @@ function reduceProcess(diagram: DiagramTables, event: RecordedEvent & { type: 'p
   const up = step === 'up'
   if (!up && isPodProcess(target))
     return closeClientConnections(withTable(diagram, 'processes', diagram.processes.remove(target)), target)
-  const exitFields = up ? {} : { lastExit: { reason: event.reason, at: event.at } }
+  const exitFields = up ? {} : { lastExit: { reason: event.reason, at: event.at }, predatesRestore: false }
   let next = updateProcess(diagram, target, { up, frozen: false, activity: null, ...exitFields })
   const usesLeaderElection = next.processes.get(target)?.leader !== null
   if (!up && usesLeaderElection && processKind(target) !== 'etcd')

@@ -75,6 +75,7 @@ export type RootKind =
   | 'tainted'
   | 'node-full'
   | 'lagging'
+  | 'stale-cache'
   | 'image-missing'
   | 'object-missing'
   | 'key-missing'

@@ -11,6 +11,7 @@ import type { Branch } from '../history/branch.ts'
 export function createDuplicateWriteDetector({ diagram, recording }: Branch): (event: TraceEvent) => boolean {
   let newest = { revision: diagram.at(recording.length).counters.get('revision') ?? 0, process: '' }
   return (event) => {
+    if (event.type === 'restored') newest = { revision: 0, process: '' }
     if (event.type !== 'storage' || !('revision' in event)) return false
     const { revision, process } = event
     if (revision > newest.revision) newest = { revision, process }

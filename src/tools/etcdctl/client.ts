@@ -20,7 +20,14 @@ export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 export const QUORUM_READ: EtcdOp = { op: 'range', key: 'health' }
 
 /** An error that terminates `etcdctl` with its message. */
-export class EtcdctlError extends Error {}
+export class EtcdctlError extends Error {
+  readonly exitCode: number
+
+  constructor(message: string, exitCode = 1) {
+    super(message)
+    this.exitCode = exitCode
+  }
+}
 
 export const listMembers = function* (): Task<readonly EtcdMember[]> {
   return (yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Members' })).members

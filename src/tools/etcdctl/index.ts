@@ -43,7 +43,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   'endpoint health': { run: endpointHealth, flags: 'cluster', formats: FORMATS },
   'snapshot save': { run: save },
   'snapshot status': { run: snapshotStatus, formats: FORMATS, isOffline: true },
-  'snapshot restore': { run: restore, flags: 'data-dir=', isOffline: true },
+  'snapshot restore': { run: restore, flags: 'data-dir= bump-revision= mark-compacted', isOffline: true },
   version: {
     run: () => completedTask(`etcdctl version: ${ETCD_RELEASE}\nAPI version: 3.6\n`),
     isOffline: true,
@@ -71,6 +71,8 @@ const LONG_OPTIONS = {
   'count-only': 'c',
   'print-value-only': 'v',
   limit: 'L',
+  'bump-revision': 'bump-revision:',
+  'mark-compacted': 'mark-compacted',
 }
 
 function parseArgs(argv: readonly string[], flags = '') {
@@ -122,7 +124,7 @@ const etcdctl: LongProgram = function* ({ args, directory, streams }) {
   } catch (error) {
     if (!(error instanceof EtcdctlError)) throw error
     yield* streams.stderr.write(`Error: ${error.message}\n`)
-    return 1
+    return error.exitCode
   }
 }
 

@@ -95,9 +95,36 @@ export function* snapshotStatus(options: Options, directory: string): Task<strin
   return formatGridTable([['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], cells])
 }
 
+/** `ExitBadArgs` in etcd's cobrautl. */
+const BAD_ARGUMENTS_EXIT_CODE = 128
+/** Keeps revisions exact as JavaScript numbers. */
+const MAX_REVISION_BUMP = 1e15
+
+/** Returns `--bump-revision`, which etcdutl accepts only together with `--mark-compacted`, or 0 without either. */
+function parseRevisionBump(options: Options): number {
+  const text = options.get('bump-revision') ?? '0'
+  if (!/^\d+$/.test(text))
+    throw new EtcdctlError(
+      `invalid argument "${text}" for "--bump-revision" flag: strconv.ParseUint: parsing "${text}": invalid syntax`,
+    )
+  const bump = Number(text)
+  if (bump > MAX_REVISION_BUMP)
+    throw new EtcdctlError(`a --bump-revision above ${MAX_REVISION_BUMP} is not simulated`)
+  const marksCompacted = !/^(?:false|f|0)$/i.test(options.get('mark-compacted') ?? 'false')
+  const isBumped = bump > 0
+  // The message misnames the flag upstream too.
+  if (marksCompacted !== isBumped)
+    throw new EtcdctlError('--mark-compacted required if --revision-bump > 0', BAD_ARGUMENTS_EXIT_CODE)
+  return bump
+}
+
+/** A snapshot has no history here, so the restored store always counts as compacted at its revision. */
 export function* restore(options: Options, directory: string): Task<EtcdctlOutput> {
   const name = options.operands[1] ?? ''
-  const { contents } = yield* readSnapshot(name, directory)
+  const bump = parseRevisionBump(options)
+  const { contents: snapshot } = yield* readSnapshot(name, directory)
+  const revision = snapshot.revision + bump
+  const contents = { ...snapshot, revision }
   const target = options.get('D') ?? 'default.etcd'
   const dataDir = joinPath(directory, target)
   const exists = yield* step(({ files }) => files.find(`${dataDir}/member`) !== undefined)
@@ -120,9 +147,19 @@ export function* restore(options: Options, directory: string): Task<EtcdctlOutpu
   const snapshotFields = formatLogFields({ path: name, ...directories })
   const peer = { 'cluster-id': CLUSTER_ID, 'local-member-id': '0', 'added-peer-id': memberIdHex(target) }
   const time = yield* step(({ now }) => formatTime(now))
+  const bumpFields = {
+    'latest-revision': snapshot.revision,
+    'bump-amount': bump,
+    'new-latest-revision': revision,
+  }
+  const bumpLines = [
+    ['snapshot/v3_snapshot.go:396', 'bumping latest revision', formatLogFields(bumpFields)],
+    ['snapshot/v3_snapshot.go:413', 'marking revision compacted', formatLogFields({ revision })],
+  ]
   const lines = [
     ['snapshot/v3_snapshot.go:305', 'restoring snapshot', snapshotFields],
     ['membership/store.go:141', 'Trimming membership information from the backend...'],
+    ...(bump > 0 ? bumpLines : []),
     [
       'membership/cluster.go:424',
       'added member',

@@ -63,6 +63,24 @@ test('an etcd snapshot contains all keys and can only be restored to an empty da
   )
 })
 
+test.each([
+  ['--bump-revision 5', '--mark-compacted required if --revision-bump > 0\n128'],
+  ['--mark-compacted', '--mark-compacted required if --revision-bump > 0\n128'],
+  ['--bump-revision=5 --mark-compacted=false', '--mark-compacted required if --revision-bump > 0\n128'],
+  [
+    '--bump-revision=-1',
+    'invalid argument "-1" for "--bump-revision" flag: strconv.ParseUint: parsing "-1": invalid syntax\n1',
+  ],
+  [
+    '--bump-revision=9007199254740992 --mark-compacted',
+    'a --bump-revision above 1000000000000000 is not simulated\n1',
+  ],
+])('a restore rejects %s', (flags, output) => {
+  expect(runOn('etcd-1', `etcdutl snapshot restore /opt/backup.db ${flags}; echo $?`)).toBe(
+    `Error: ${output}\n`,
+  )
+})
+
 test('a bootstrap token is stored as a Secret', () => {
   const join =
     /^kubeadm join 172\.18\.0\.2:6443 --token (\w{6})\.\w{16} --discovery-token-ca-cert-hash sha256:\w{64} \n$/

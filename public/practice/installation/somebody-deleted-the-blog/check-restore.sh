@@ -11,13 +11,15 @@ if [ -z "$(kubectl get namespace shop -o name 2> /dev/null)" ]; then
   echo "etcd is running, but without the snapshot's data. Check that the restored directory is mounted at its --data-dir."
   exit 1
 fi
-for entry in "shop 30080" "blog 30081"; do
-  read -r site port <<< "$entry"
-  for _ in $(seq 20); do
-    curl -sf -m 2 -o /dev/null "controlplane:$port" && continue 2
-    sleep 3
-  done
-  echo "The $site should respond on its node port, but it doesn't."
+if ! kubectl -n blog get deployment/web service/web > /dev/null 2>&1; then
+  echo "The blog's Deployment and Service are still missing."
   exit 1
+fi
+for _ in $(seq 10); do
+  if curl -sf -m 2 -o /dev/null controlplane:30080 && curl -sf -m 2 -o /dev/null controlplane:30081; then
+    echo "The blog is restored, and the shop still works."
+    exit 0
+  fi
+  sleep 3
 done
-echo "The blog is restored, and the shop still works."
+echo "etcd has the blog again, which is what an exam checks. But a site doesn't respond yet: unless you restored with --bump-revision and --mark-compacted, restart kube-apiserver and then the other components to clear their caches."

@@ -50,8 +50,6 @@ interface PendingCall {
 
 export interface EtcdClientState extends EtcdBalancer {
   nextId: number
-  /** The etcd cluster ID from the first response, or null until then. */
-  cluster: string | null
   /** Keyed by request id, oldest first. */
   readonly calls: IdMap<PendingCall>
   /** When the next deadline timer fires, or null if none is set. */
@@ -87,7 +85,6 @@ export const createEtcdClientState = (
 ): EtcdClientState => ({
   ...createBalancer(members, isConnected),
   nextId: 1,
-  cluster: null,
   calls: new IdMap(),
   deadlineTimerAt: null,
 })
@@ -165,15 +162,6 @@ export function sendWaitingCalls(state: ClientOwner, context: Context): void {
     context,
     (call) => send(state.etcd, call, context),
   )
-}
-
-/**
- * Returns false if the cluster ID differs from that of earlier responses, which means that a backup was
- * restored.
- */
-export function isSameCluster(etcd: EtcdClientState, { cluster = '' }: EtcdResponse): boolean {
-  etcd.cluster ??= cluster
-  return etcd.cluster === cluster
 }
 
 export function handleEtcdResponse<S extends ClientOwner>(

@@ -1,6 +1,9 @@
 // Tests backing up etcd and restoring it with each of the common methods.
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
+import { clusterAt } from '../../../session/explanations/diagnosis/cluster-view.ts'
+import { diagnose } from '../../../session/explanations/diagnosis/diagnose.ts'
+import { collectRootCauses } from '../../../session/explanations/diagnosis/testing/roots.ts'
 import { Session } from '../../../session/session.ts'
 import { findViolations } from '../../../session/testing/find-violations.ts'
 import { createWorld } from '../../../session/world.ts'
@@ -13,7 +16,11 @@ import { buildExerciseScenario } from './practice.ts'
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml'
 const PKI = '/etc/kubernetes/pki/etcd'
 const SAVE = `ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert=${PKI}/ca.crt --cert=${PKI}/server.crt --key=${PKI}/server.key snapshot save /opt/backup.db`
-const RESTORE = 'etcdutl snapshot restore /opt/backup.db --data-dir'
+const PLAIN_RESTORE = 'etcdutl snapshot restore /opt/backup.db --data-dir'
+const RESTORE =
+  'etcdutl snapshot restore /opt/backup.db --bump-revision 10000000000 --mark-compacted --data-dir'
+const RESTART_APISERVER = 'crictl stop $(crictl ps -q --name kube-apiserver)'
+const USE_NEW_DIRECTORY = `sed -i s,/var/lib/etcd,/var/lib/new, ${MANIFEST}`
 
 class ControlPlaneTerminal extends Terminal {
   constructor() {
@@ -68,6 +75,7 @@ test.each([
 test('a data directory outside any volume starts empty, and the old one keeps its data', () => {
   const terminal = createClusterWithBackup()
   terminal.runAsRoot(`sed -i s,data-dir=/var/lib/etcd,data-dir=/var/lib/none, ${MANIFEST}`, 40)
+  terminal.runAsRoot(RESTART_APISERVER, 20)
   expect(terminal.runAsRoot('kubectl get nodes')).toBe('No resources found\n')
   terminal.runAsRoot(`sed -i s,data-dir=/var/lib/none,data-dir=/var/lib/etcd, ${MANIFEST}`, 40)
   expect(terminal.podNames).toEqual(['pod/later'])
@@ -80,7 +88,8 @@ test('a cluster that loses its data has no add-ons until kubeadm installs them a
   const terminal = new ControlPlaneTerminal()
   const listAddons = (): string => terminal.runAsRoot('kubectl get deploy,ds,storageclass -A -o name')
   expect(listAddons()).toMatch(/coredns.*kube-proxy.*storageclass/s)
-  terminal.runAsRoot(whileEtcdIsStopped('rm -r /var/lib/etcd/member'), 60)
+  terminal.runAsRoot(whileEtcdIsStopped('rm -r /var/lib/etcd/member'), 30)
+  terminal.runAsRoot(RESTART_APISERVER, 60)
   expect(listAddons()).toBe('')
   terminal.runAsRoot('reboot', 90)
   expect(listAddons()).toBe('')
@@ -149,7 +158,7 @@ test('a file that is not a snapshot and a modified snapshot are rejected', () =>
     )
 })
 
-test('all invariants hold after a restore, and the session can rewind to before it', () => {
+function createSession() {
   const scenario = buildExerciseScenario(readExercise(exerciseFolder()))
   const session = new Session({ scenario, seed: 1, world: createWorld(scenario, 1, lazyCode) })
   const typeLine = (line: string, waitSeconds: number): void => {
@@ -162,13 +171,72 @@ test('all invariants hold after a restore, and the session can rewind to before 
       .map(({ name }) => name)
   session.goTo(seconds(60))
   typeLine(SAVE, 5)
+  return { session, typeLine, listPods }
+}
+
+test('all invariants hold after a restore, and the session can rewind to before it', () => {
+  const { session, typeLine, listPods } = createSession()
   typeLine('kubectl run later --image=nginx', 10)
   const before = session.cursor
-  typeLine(`${RESTORE} /var/lib/new; sed -i s,/var/lib/etcd,/var/lib/new, ${MANIFEST}`, 40)
+  typeLine(`${RESTORE} /var/lib/new; ${USE_NEW_DIRECTORY}`, 40)
   expect(listPods()).toEqual([])
   typeLine('kubectl run last --image=nginx', 10)
   expect(listPods()).toEqual(['last'])
   expect(findViolations(session.branch)).toEqual([])
   session.goTo(before)
   expect(listPods()).toEqual(['later'])
+})
+
+test('the diagram, the diagnosis and the checks follow a revision that goes back', () => {
+  const { session, typeLine, listPods } = createSession()
+  const findRootCauses = () =>
+    collectRootCauses(diagnose(clusterAt(session.branch, session.length, session.cursor)))
+  typeLine('kubectl run later --image=nginx; for i in $(seq 600); do etcdctl put a $i; done', 80)
+  typeLine(`${PLAIN_RESTORE} /var/lib/new; ${USE_NEW_DIRECTORY}`, 40)
+  expect(listPods()).toEqual([])
+  typeLine('kubectl run last --image=nginx', 70)
+  expect(listPods()).toEqual(['last'])
+  expect([...new Set(findRootCauses().map(({ kind }) => kind))]).toEqual(['stale-cache'])
+  typeLine(`${RESTART_APISERVER}; sleep 15; ssh node01 reboot; reboot`, 150)
+  expect(findRootCauses()).toEqual([])
+  expect(findViolations(session.branch)).toEqual([])
+})
+
+describe('after 1,200 writes and a Service that the backup lacks', () => {
+  function restore(command: string): ControlPlaneTerminal {
+    const terminal = createClusterWithBackup()
+    terminal.runAsRoot('for i in $(seq 1200); do etcdctl put a $i; done', 20)
+    // A bookmark brings every watch to the current revision within a minute.
+    terminal.runAsRoot('kubectl create service clusterip late --tcp=80', 70)
+    terminal.runAsRoot(`${command} /var/lib/new; ${USE_NEW_DIRECTORY}`, 40)
+    return terminal
+  }
+
+  const getRevision = (terminal: ControlPlaneTerminal): number =>
+    JSON.parse(terminal.runAsRoot('etcdctl endpoint status -w json'))[0].Status.header.revision
+  const listProxiedServices = (terminal: ControlPlaneTerminal): readonly string[] => [
+    ...new Set(terminal.runAsRoot('ssh node01 iptables-save').match(/default\/(late|fresh)/g)),
+  ]
+
+  test('a plain restore leaves each component with a stale cache until it restarts', () => {
+    const terminal = restore(PLAIN_RESTORE)
+    expect(getRevision(terminal)).toBeLessThan(1200)
+    // A list comes from the watch cache, and a GET from etcd.
+    expect(terminal.runAsRoot('kubectl get services -o name')).toContain('service/late')
+    expect(terminal.runAsRoot('kubectl get service late')).toContain('NotFound')
+    terminal.runAsRoot(RESTART_APISERVER, 30)
+    expect(terminal.runAsRoot('kubectl get services -o name')).not.toContain('service/late')
+    terminal.runAsRoot('kubectl create service clusterip fresh --tcp=80', 60)
+    expect(listProxiedServices(terminal)).toEqual(['default/late'])
+    terminal.runAsRoot('ssh node01 reboot', 60)
+    expect(listProxiedServices(terminal)).toEqual(['default/fresh'])
+  })
+
+  test('--bump-revision and --mark-compacted make every component list again', () => {
+    const terminal = restore(RESTORE)
+    expect(getRevision(terminal)).toBeGreaterThan(10_000_000_000)
+    terminal.runAsRoot('kubectl create service clusterip fresh --tcp=80', 10)
+    expect(listProxiedServices(terminal)).toEqual(['default/fresh'])
+    expect(terminal.podNames).toEqual(['pod/kept'])
+  })
 })

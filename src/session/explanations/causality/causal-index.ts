@@ -272,6 +272,7 @@ export class CausalIndex {
       case 'restored':
         // The restored objects owe nothing to the changes after the backup.
         this.latest.clear()
+        this.roundsByRevision.clear()
         return this.pods.clear()
       case 'storage':
         return this.addStorage(event)

@@ -151,6 +151,8 @@ export function listWrites(session: Session, registryKey: string): readonly Stor
   const writes: StorageEvent[] = []
   for (let index = findRetainedStart(recording, session.length); index < session.length; index++) {
     const event = recording.event(index)
+    // The writes after the backup are no longer part of the object's history.
+    if (event?.type === 'restored') writes.length = 0
     if (event?.type !== 'storage' || !('revision' in event) || event.key !== registryKey) continue
     if (event.revision > (writes[writes.length - 1]?.revision ?? 0)) writes.push(event)
   }

@@ -1,2 +1,2 @@
-# The blog should respond on its node port, but it doesn't.
+# The blog's Deployment and Service are still missing.
 kubectl create namespace blog

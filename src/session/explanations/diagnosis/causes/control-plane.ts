@@ -223,9 +223,16 @@ export function diagnoseOverdueWork(
   if (process === undefined || waitedMicros < OVERDUE_MICROS) return []
   return firstNonEmpty(
     () => findDegradingFaults(cluster, process),
+    () => diagnoseStaleCaches(cluster, process),
     () => (cluster.microsSinceRepair() < RESTART_GRACE_MICROS ? [] : [rootCause('lagging', process.id, {})]),
   )
 }
+
+/** Explains a change that `process` has missed. It gets its changes through the apiservers' caches. */
+export const diagnoseStaleCaches = (cluster: ClusterIndex, process: ProcessView | undefined): Findings =>
+  [...cluster.processes('kube-apiserver'), process].flatMap((reader) =>
+    reader?.predatesRestore === true ? [rootCause('stale-cache', reader.id, {})] : [],
+  )
 
 /** Returns the leader, or the first replica if there is no leader. */
 export const findLeader = (cluster: ClusterIndex, kind: string): ProcessView | undefined =>

@@ -4,7 +4,13 @@ import type { ClusterIndex } from '../cluster.ts'
 import { conditionOf, isReady, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { firstNonEmpty, rootCause } from '../finding.ts'
-import { diagnoseComponent, diagnoseProcessDown, OVERDUE_MICROS } from './control-plane.ts'
+import {
+  diagnoseComponent,
+  diagnoseProcessDown,
+  diagnoseStaleCaches,
+  findLeader,
+  OVERDUE_MICROS,
+} from './control-plane.ts'
 import { findDegradingFaults, findFaultsOn } from './faults.ts'
 
 export const kubeletOf = ({ view }: ClusterIndex, node: string) =>
@@ -41,7 +47,7 @@ const READY_GRACE_MICROS = 30 * SECOND
 export function diagnoseNodeNotReady(cluster: ClusterIndex, node: Node): Findings {
   if (isReady(node)) return []
   const { name, creationTimestamp } = node.metadata
-  const { message = '', lastTransitionTime = creationTimestamp } = conditionOf(node, 'Ready') ?? {}
+  const { status, message = '', lastTransitionTime = creationTimestamp } = conditionOf(node, 'Ready') ?? {}
   const { now, diagram } = cluster.view
   const notReadyMicros = cluster.microsSinceRepair(cluster.microsSince(lastTransitionTime))
   const microsSinceHeartbeat = cluster.microsSinceRepair(now - (diagram.nodes.get(name)?.renewedAt ?? now))
@@ -53,6 +59,11 @@ export function diagnoseNodeNotReady(cluster: ClusterIndex, node: Node): Finding
         : [],
     () => findDegradingFaults(cluster, { host: name }),
     () => (microsSinceHeartbeat > OVERDUE_MICROS ? [rootCause('node-silent', `${name}/kubelet`, {})] : []),
+    // The kubelet renews its Lease, but the controller manager doesn't see the renewals.
+    () =>
+      status === 'Unknown'
+        ? diagnoseStaleCaches(cluster, findLeader(cluster, 'kube-controller-manager'))
+        : [],
   )
 }
 

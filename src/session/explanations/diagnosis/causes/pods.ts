@@ -134,7 +134,7 @@ function diagnoseNotStarted(cluster: ClusterIndex, pod: Pod, nodeName: string): 
         cluster,
         kubeletOf(cluster, nodeName),
         microsSinceDisksAttached(cluster, pod, waitedMicros),
-      ).filter(({ kind }) => kind !== 'lagging' || isBusy !== true),
+      ).filter(({ kind }) => (kind !== 'lagging' && kind !== 'stale-cache') || isBusy !== true),
   )
 }
 

@@ -172,6 +172,14 @@ export const MACHINE_COMPARISONS = {
       text('up to date', '已同步'),
       text('behind', '滞后'),
     ),
+  'stale-cache': (site) =>
+    expectBehavior(
+      site,
+      text('stale cache', '缓存过时'),
+      programOf(site),
+      text('restarted', '已重启'),
+      text('not restarted', '未重启'),
+    ),
   'node-pressure': ({ subject }, { condition }) =>
     expectValue(
       text('pressure', '资源紧张'),

@@ -235,6 +235,17 @@ export const MACHINE_ROOTS = {
     ),
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
+  'stale-cache': (subject) => ({
+    text: text(
+      `${subject.en} ${subject.verb('hasn’t', 'haven’t')} restarted since etcd was restored`,
+      `etcd 恢复后，${subject.zh} 还没有重启`,
+    ),
+    why: text(
+      'etcd’s revision went back, so a watch that resumes from a later revision misses changes. Restart kube-apiserver and then the other components, or restore with `--bump-revision` and `--mark-compacted`.',
+      'etcd 的修订版本号（revision）回退了，从更大的版本号继续的 watch 会漏掉变更。请先重启 kube-apiserver，再重启其他组件；或在恢复时加上 `--bump-revision` 和 `--mark-compacted`。',
+    ),
+    reveal: GET_WARNINGS,
+  }),
   lagging: (subject) => ({
     text: text(`${subject.en} ${subject.verb('hasn’t', 'haven’t')} caught up`, `${subject.zh} 尚未同步`),
     why: text(

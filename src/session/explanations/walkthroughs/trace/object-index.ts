@@ -296,6 +296,9 @@ export class ObjectIndex {
     switch (event.type) {
       case 'storage':
         return this.addStorage(event)
+      case 'restored':
+        this.revision = event.revision
+        return
       case 'lost':
         this.lostAtBySeq.set(event.message, event.at)
         return

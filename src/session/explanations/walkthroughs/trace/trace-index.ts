@@ -159,6 +159,9 @@ export class TraceIndex {
       case 'raft-state':
         if (isRecovering) this.raftStates.push(event)
         return
+      case 'restored':
+        this.revision = event.revision
+        return
       case 'storage':
         if (isRecovering && event.revision > this.revision && event.key.startsWith('/registry/leases/'))
           this.leaseWrites.push(event)
