@@ -40,6 +40,8 @@ export function sendPageFile(folder: string, path: string, response: ServerRespo
   response.writeHead(200, {
     'content-type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
     'x-content-type-options': 'nosniff',
+    // An exam shows each task in a frame of the same origin.
+    'content-security-policy': "frame-ancestors 'self'",
     'referrer-policy': 'no-referrer',
     'cache-control': 'no-cache',
   })

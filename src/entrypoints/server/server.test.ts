@@ -158,6 +158,8 @@ const protobufType = 'application/vnd.kubernetes.protobuf'
 test.each([
   ['a foreign Host', 'GET', podsPath, { headers: { host: 'evil.example' } }, 403],
   ['a foreign Origin', 'GET', podsPath, { headers: { origin: 'http://evil.example' } }, 403],
+  ['a cross-site request', 'GET', podsPath, { headers: { 'sec-fetch-site': 'cross-site' } }, 403],
+  ['a request from another port', 'GET', podsPath, { headers: { 'sec-fetch-site': 'same-site' } }, 403],
   ['an unknown bearer token', 'GET', podsPath, { headers: { authorization: 'Bearer x' } }, 401],
   ['a request that accepts only protobuf', 'GET', podsPath, { headers: { accept: protobufType } }, 406],
   [
