@@ -30,8 +30,15 @@ const VERBS = Object.keys({
 
 const BUILT_IN_ACTORS = ['kubectl', 'helm', 'kubelet', 'kube-scheduler', ...CONTROLLER_NAMES.keys()]
 /** Names for all controllers together. Their writes are listed under each controller's own name. */
-const CONTROLLER_GROUP = /^(controllers?|(kube-)?controller-manager)$/
+const CONTROLLER_GROUP = /^(controllers?|(system:)?(kube-)?controller-manager(-\d+)?)$/
 const MAX_TYPOS = 2
+/** Names that upstream gives the same actors in Events, ServiceAccounts and kubeconfigs. */
+const ACTOR_ALIASES: ReadonlyMap<string, string> = new Map([
+  ['default-scheduler', 'kube-scheduler'],
+  ['generic-garbage-collector', 'garbage-collector-controller'],
+  ['kubernetes-admin', 'kubectl'],
+  ['node-controller', 'node-lifecycle-controller'],
+])
 
 const invalidField = (field: keyof WriteQuery, message: string): CommandError =>
   new CommandError('BadArguments', `writes: ${field}: ${message}`)
@@ -104,11 +111,18 @@ function checkActor(actor: string, writes: readonly ApiCall[]): void {
   const input = actor.toLowerCase()
   if (CONTROLLER_GROUP.test(input))
     throw invalidField('actor', `name one controller, such as replicaset-controller, instead of "${actor}"`)
+  // A user name or a process ID, such as `system:kube-scheduler`, `node-1/kubelet` or `kube-scheduler-1`.
+  const name = input.replace(/^system:node:.*/, 'kubelet').replace(/^.*[:/]|-\d+$/g, '')
+  const withoutHyphens = (text: string): string => text.replaceAll('-', '')
   const distanceTo = (known: string): number =>
-    known === `${input}-controller` || known === `kube-${input}` ? 0 : editDistance(known, input)
+    [ACTOR_ALIASES.get(name), `${name}-controller`, `kube-${name}`].includes(known)
+      ? 0
+      : editDistance(withoutHyphens(known), withoutHyphens(name))
   const [closest] = [...knownActors]
     .filter((known) => distanceTo(known) <= MAX_TYPOS)
     .sort((a, b) => distanceTo(a) - distanceTo(b))
   if (closest !== undefined)
     throw invalidField('actor', `unknown actor "${actor}". Did you mean "${closest}"?`)
+  if (actor !== input || /[\s/]/.test(actor))
+    throw invalidField('actor', `unknown actor "${actor}": an actor is a lowercase name, such as kubelet`)
 }
