@@ -122,7 +122,7 @@ async function sendRequests(
   const from = spec.from === undefined ? {} : { from: resolvePlaceholdersOrThrow(spec.from, session.branch) }
   return clock.perform(() => {
     const id = Number(session.perform({ do: 'send-requests', ...spec, ...from }))
-    cluster.requestCounters.set(id, new RequestCounter(session.branch, id, spec.service))
+    cluster.requestCounters.set(id, new RequestCounter(session.branch, id, spec))
     return { id }
   })
 }

@@ -153,8 +153,8 @@ export interface Cluster {
     options?: InNamespace & { selector?: string },
   ): Promise<ObjectOf<Type>[]>
   /**
-   * Advances time in one-second steps until the predicate is true, and returns the elapsed seconds. A
-   * not-found error from `get` counts as false. Rejects with a diagnosis after `within`.
+   * Advances time in one-second steps until the predicate is true, and returns the elapsed seconds. An
+   * empty list or a not-found error from `get` counts as false. Rejects with a diagnosis after `within`.
    */
   until(predicate: () => unknown, options?: Within): Promise<number>
   /** Advances simulated time as fast as possible. */

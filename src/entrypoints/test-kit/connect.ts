@@ -1,6 +1,7 @@
 // Implements the test kit's API on top of a cluster's control API.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { types } from 'node:util'
 import type { LogEntry } from '../../session/protocol/log-view.ts'
 import type { Cluster, CommandResult, InNamespace, KubectlOptions, NamedObject } from './cluster.ts'
 import { readReferencedFiles, resolveManifests } from './manifest-files.ts'
@@ -73,10 +74,18 @@ function formatReference(object: NamedObject | undefined): string {
   )
 }
 
-/** A missing object counts as false. */
-async function evaluate(predicate: () => unknown): Promise<unknown> {
+function isEmpty(value: unknown): boolean {
+  if (types.isMap(value) || types.isSet(value)) return value.size === 0
+  return (
+    typeof value === 'object' && value !== null && !types.isDate(value) && Object.keys(value).length === 0
+  )
+}
+
+/** A missing object and an empty collection count as false, although JavaScript considers `[]` true. */
+async function evaluate(predicate: () => unknown): Promise<boolean> {
   try {
-    return await predicate()
+    const value = await predicate()
+    return Boolean(value) && !isEmpty(value)
   } catch (error) {
     if (error instanceof ControlApiError && ['NotFound', 'NoSuchName'].includes(error.code)) return false
     throw error

@@ -122,3 +122,30 @@ test('the trace has the events that are no longer in memory', async () => {
   expect(events.slice(0, earlyEvents.length)).toEqual(earlyEvents)
   expect(await cluster.trace({ since: Number(events.at(-2)?.seq) })).toEqual(events.slice(-1))
 })
+
+test('an empty list or object doesn’t end a wait', async () => {
+  const cluster = await startInProcessCluster({ nodes: 1 })
+  for (const predicate of [() => cluster.list('pods'), () => new Map(), () => ({})])
+    await expect(cluster.until(predicate, { within: '2s' })).rejects.toThrow('still false')
+  await cluster.kubectl('run web --image=nginx')
+  expect(await cluster.until(() => cluster.list('pods'))).toBe(0)
+})
+
+test('a stream counts an outage even if its senders are gone, but only while no Pod can answer', async () => {
+  const cluster = await startWeb(2)
+  await cluster.kubectl('expose deployment web --port=80')
+  const sources = ['nodes', 'pods', 'node-1', 'default/$pod(web-)']
+  const streams = []
+  for (const from of sources) streams.push(await cluster.sendRequests({ service: 'web', from }))
+  await cluster.advance('3s')
+  await cluster.fault({ fault: 'process-down', target: 'node-1/containerd', for: '5s' })
+  await cluster.advance('10s')
+  for (const stream of streams) expect(await stream.result()).toMatchObject({ downSeconds: 0 })
+  for (const target of ['node-1', 'node-2']) await cluster.fault({ fault: 'host-down', target })
+  await cluster.advance('30s')
+  for (const [index, stream] of streams.entries()) {
+    const { failed, downSeconds } = await stream.result()
+    expect(failed, sources[index]).toBeGreaterThan(140)
+    expect(downSeconds, sources[index]).toBeCloseTo(30, 0)
+  }
+})

@@ -35,7 +35,7 @@ const TERMINAL_PROCESS = processId('kubectl')
 const ALL_NODES = 'nodes'
 /** The source that sends requests from one Pod on each node that runs workload Pods. */
 const ALL_PODS = 'pods'
-const DEFAULT_REQUESTS_PER_SECOND = 5
+export const DEFAULT_REQUESTS_PER_SECOND = 5
 const REQUEST_TIMEOUT_SECONDS = 1
 
 /**

@@ -1,17 +1,20 @@
 // Counts the results of one request stream and measures its Service's downtime, by processing trace events as
-// they occur.
+// they occur. A request whose sender is gone leaves no events, so it is judged by the state of the Service's Pods.
 
 import type { RequestResult } from '../../../cluster/network/traffic.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
+import { DEFAULT_REQUESTS_PER_SECOND } from '../../commands/request-streams.ts'
 import type { ClusterView } from '../../explanations/diagnosis/cluster-view.ts'
 import type { Branch } from '../../history/branch.ts'
 import type { EndedRequest, LoggedRequest } from '../../projections/request-log.ts'
 import { hasEnded, isServed, RequestLog } from '../../projections/request-log.ts'
 import { getServiceBackends } from '../../projections/services.ts'
-import type { RequestCounts } from '../../protocol/page-api.ts'
+import type { RequestCounts, RequestStreamSpec } from '../../protocol/page-api.ts'
 import { groupBy } from '../../shared/group-by.ts'
 
 const SECOND = 1_000_000
+/** A client drops its turn if it is this late (see `cluster/network/request-streams.ts`). */
+const MAX_SEND_DELAY = SECOND
 
 /** A request and its outcome. */
 export interface CountedRequest {
@@ -93,9 +96,21 @@ export class RequestCounter {
   private readonly log: RequestLog
   /** For each failed request, the Service's backend Pods and a description of the failure. */
   private readonly failures = new Map<LoggedRequest, { backends: readonly string[]; text: string }>()
+  /** The requests that were due while no sender was running. `isServed` says whether a Pod could have answered. */
+  private readonly unsent: CountedRequest[] = []
+  private readonly intervalMicros: number
+  /** The time at which the next request is due, or null before the stream's command. */
+  private dueAt: number | null = null
+  private readonly stream: number
 
   /** @param stream The `seq` of the command that started the stream. */
-  constructor(branch: Branch, stream: number, service: string) {
+  constructor(
+    branch: Branch,
+    stream: number,
+    { service, perSecond = DEFAULT_REQUESTS_PER_SECOND }: RequestStreamSpec,
+  ) {
+    this.stream = stream
+    this.intervalMicros = SECOND / perSecond
     this.branch = branch
     this.service = service
     // A stream's first request has no stream ID yet, so it is identified as the first such request after the
@@ -107,7 +122,11 @@ export class RequestCounter {
   }
 
   read(event: TraceEvent): void {
+    if (event.seq >= this.stream) this.dueAt ??= event.at
     const request = this.log.read(event)
+    const isSent = request?.result === null
+    this.countUnsent(event.at - (isSent ? this.intervalMicros / 2 : MAX_SEND_DELAY))
+    if (isSent) this.dueAt = event.at + this.intervalMicros
     if (!hasEnded(request) || isServed(request.result)) return
     const text = `${describeResult(request.result)}; ${this.describeTarget(request)}`
     this.failures.set(request, { backends: this.backendsAt(event.at), text })
@@ -118,16 +137,20 @@ export class RequestCounter {
   }
 
   get counts(): RequestCounts {
+    this.countUnsent(this.branch.head - MAX_SEND_DELAY)
     const requests = this.log.requests.map((request) => ({
       at: request.at,
       pod: podNameOf(request),
       isServed: request.result && isServed(request.result),
       backends: this.failures.get(request)?.backends ?? [],
     }))
-    const downtimeMicros = totalDowntimeMicros(requests, this.stoppedAt ?? this.branch.head)
+    const downtimeMicros = totalDowntimeMicros(
+      [...requests, ...this.unsent].sort((a, b) => a.at - b.at),
+      this.stoppedAt ?? this.branch.head,
+    )
     return {
       served: requests.filter((request) => request.isServed).length,
-      failed: this.failures.size,
+      failed: this.failures.size + this.unanswerable.length,
       downSeconds: Math.round(downtimeMicros / (SECOND / 10)) / 10,
     }
   }
@@ -135,12 +158,44 @@ export class RequestCounter {
   /** English summaries of the failures, for test reports. */
   get failureSummaries(): readonly FailureSummary[] {
     const failedRequests = this.log.requests.filter((request) => this.failures.has(request))
-    return [...groupBy(failedRequests, (request) => this.failures.get(request)?.text)].map(
-      ([text, group]) => ({
-        at: group[0]?.at ?? 0,
-        text: `${group.length} to ${this.service}: ${text}`,
-      }),
-    )
+    const failures = [
+      ...failedRequests.map((request) => ({ at: request.at, text: this.failures.get(request)?.text })),
+      ...this.unanswerable.map(({ at }) => ({
+        at,
+        text: 'no client was running, and no Pod could have answered',
+      })),
+    ]
+    return [...groupBy(failures, ({ text }) => text)].map(([text, group]) => ({
+      at: group[0]?.at ?? 0,
+      text: `${group.length} to ${this.service}: ${text}`,
+    }))
+  }
+
+  private get unanswerable(): readonly CountedRequest[] {
+    return this.unsent.filter(({ isServed }) => !isServed)
+  }
+
+  private countUnsent(until: number): void {
+    const end = Math.min(until, this.stoppedAt ?? until)
+    for (; this.dueAt !== null && this.dueAt < end; this.dueAt += this.intervalMicros)
+      this.unsent.push({ at: this.dueAt, pod: null, isServed: this.canAnswerAt(this.dueAt), backends: [] })
+  }
+
+  /** True if an endpoint of the Service is running on a node that isn't cut off. */
+  private canAnswerAt(at: number): boolean {
+    const { pods, faults } = this.branch.projections.diagram.at(this.branch.lengthAt(at))
+    const backends = this.backendsAt(at)
+    const isolatedNodes = faults
+      .values()
+      .flatMap(({ fault, target }) => (fault === 'partition' ? [target] : []))
+    return pods
+      .values()
+      .some(
+        ({ name, node, containers }) =>
+          backends.includes(name) &&
+          !isolatedNodes.includes(node ?? '') &&
+          containers.some(({ state }) => state === 'running'),
+      )
   }
 
   private describeTarget(request: EndedRequest): string {
