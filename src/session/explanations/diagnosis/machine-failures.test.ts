@@ -25,3 +25,24 @@ test.each([
     expect(causes.join().match(/(control-plane|node|etcd)-\d/g)).toEqual(machines)
   }
 })
+
+test.each([
+  ['control-plane-1', 'kube-scheduler'],
+  ['control-plane-1', 'kube-controller-manager'],
+  ['control-plane-1', 'kube-apiserver'],
+  ['etcd-2', 'etcd'],
+  ['node-2', 'kube-proxy'],
+])('without kubeadm, %s runs %s as a unit, which the fix starts again', async (host, unit) => {
+  const page = await TestBackend.open({ scenario: 'shop', free: true })
+  const { session } = page.backend
+  const runAndDiagnose = async (line: string) => {
+    await page.call('kubectl', { line })
+    session.goTo(session.cursor + 60_000_000)
+    return collectRootCauses(await page.call('diagnose'))
+  }
+  const causes = await runAndDiagnose(`ssh ${host} systemctl stop ${unit}`)
+  expect([...new Set(causes.map(({ kind }) => kind))]).toEqual(['unit-stopped'])
+  expect(JSON.stringify(causes[0])).toContain(`ssh ${host} systemctl status ${unit}`)
+  expect(JSON.stringify(causes[0])).toContain(`ssh ${host} systemctl start ${unit}`)
+  expect(await runAndDiagnose(`ssh ${host} systemctl start ${unit}`)).toEqual([])
+})

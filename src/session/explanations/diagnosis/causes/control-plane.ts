@@ -18,7 +18,17 @@ const ELECTION_GRACE_MICROS = 45 * SECOND
 /** Unblocked work finishes within this time. After that, it counts as overdue. */
 export const OVERDUE_MICROS = 60 * SECOND
 
-const SYSTEMD_UNITS = ['kubelet', 'containerd']
+const NODE_UNITS = ['kubelet', 'containerd']
+
+/**
+ * kubeadm makes the control plane machines nodes, and runs the other components of a node in containers. In any other
+ * cluster, and on a dedicated etcd machine, every component is a systemd unit.
+ */
+function runsAsUnit(cluster: ClusterIndex, { kind, host }: ProcessView): boolean {
+  const isNode = (machine: string): boolean => cluster.view.diagram.processes.has(`${machine}/kubelet`)
+  const isKubeadm = cluster.processes('kube-apiserver').some((server) => isNode(server.host))
+  return NODE_UNITS.includes(kind) || !isKubeadm || !isNode(host)
+}
 
 export function diagnoseHostDown(cluster: ClusterIndex, host: string): Findings {
   if (cluster.view.diagram.hosts.get(host)?.up !== false) return []
@@ -30,7 +40,7 @@ export function diagnoseHostDown(cluster: ClusterIndex, host: string): Findings 
 
 /**
  * Explains why a process isn't running. Returns an empty list if it is running, is about to restart, or is a
- * stopped kube-proxy.
+ * kube-proxy whose container has stopped.
  */
 export function diagnoseProcessDown(cluster: ClusterIndex, process: ProcessView): Findings {
   if (process.up && !process.frozen) return []
@@ -49,25 +59,24 @@ export function diagnoseProcessDown(cluster: ClusterIndex, process: ProcessView)
 function diagnoseProcessExit(cluster: ClusterIndex, process: ProcessView): Findings {
   const { id, kind, host, lastExit = { reason: 'stopped', at: 0 } } = process
   const isStopped = lastExit.reason === 'stopped'
-  // A stopped kube-proxy is diagnosed through its Pod.
+  const isUnit = runsAsUnit(cluster, process)
+  if (isStopped && isUnit)
+    return [rootCause('unit-stopped', id, { host, unit: kind }, { fixes: [fixes.startUnit(host, kind)] })]
+  // The caller diagnoses the Pod of kube-proxy's DaemonSet.
   if (isStopped && kind === 'kube-proxy') return []
-  if (isStopped && SYSTEMD_UNITS.includes(kind))
-    return [rootCause('unit-stopped', id, {}, { fixes: [fixes.startUnit(host, kind)] })]
   if (isStopped) return diagnoseStaticPodExit(cluster, process, lastExit.at)
   const apiCauses = kind === 'etcd' || kind === 'kube-apiserver' ? [] : diagnoseApiAccess(cluster, process)
   // After the API has recovered, a former leader only waits for the kubelet's back-off.
   if (lastExit.reason === LEADER_ELECTION_LOST && apiCauses.length === 0)
     return diagnoseHostUnits(cluster, host)
   if (apiCauses.length > 0 || cluster.view.now - lastExit.at < RESTART_GRACE_MICROS) return apiCauses
-  const reveal = SYSTEMD_UNITS.includes(kind)
-    ? `ssh ${host} journalctl -u ${kind} | tail -5`
-    : 'kubectl get leases -n kube-system'
+  const reveal = isUnit ? `ssh ${host} journalctl -u ${kind} | tail -5` : 'kubectl get leases -n kube-system'
   return [rootCause('process-exits', id, { message: shortenMessage(lastExit.reason), reveal })]
 }
 
 const diagnoseHostUnits = (cluster: ClusterIndex, host: string): Findings =>
-  SYSTEMD_UNITS.flatMap((unit) => cluster.view.diagram.processes.get(`${host}/${unit}`) ?? []).flatMap(
-    (unit) => diagnoseProcessDown(cluster, unit),
+  NODE_UNITS.flatMap((unit) => cluster.view.diagram.processes.get(`${host}/${unit}`) ?? []).flatMap((unit) =>
+    diagnoseProcessDown(cluster, unit),
   )
 
 /** In a kubeadm cluster, a control plane component runs only as long as the container of its static Pod. */

@@ -116,13 +116,18 @@ export const MACHINE_ROOTS = {
     ),
     reveal: 'etcdctl alarm list',
   }),
-  'unit-stopped': (subject) => ({
+  'unit-stopped': (subject, { host, unit }: { host: string; unit: string }) => ({
     text: text(`${subject.en} ${subject.verb('is', 'are')} stopped`, `${subject.zh} 已停止`),
-    why: text(
-      'systemd runs the kubelet and the container runtime. If either stops, containers keep running, but no new ones start.',
-      'kubelet 和容器运行时由 systemd 管理。其中一个停止后，已有容器照常运行，但新容器无法启动。',
-    ),
-    reveal: `ssh ${hostOf(subject.name)} systemctl status ${subject.name.split('/')[1]}`,
+    why: ['kubelet', 'containerd'].includes(unit)
+      ? text(
+          'systemd runs the kubelet and the container runtime. If either stops, containers keep running, but no new ones start.',
+          'kubelet 和容器运行时由 systemd 管理。其中一个停止后，已有容器照常运行，但新容器无法启动。',
+        )
+      : text(
+          'In this cluster, the component is a systemd unit. systemd doesn’t restart a unit that was stopped on purpose.',
+          '在这个集群中，该组件是 systemd 服务。手动停止的服务不会被 systemd 自动重启。',
+        ),
+    reveal: `ssh ${host} systemctl status ${unit}`,
   }),
   'process-exits': (subject, { message, reveal }: { message: string; reveal: string }) => ({
     text: text(`${subject.en} exited and hasn’t recovered`, `${subject.zh} 退出后没有恢复`),
