@@ -219,6 +219,8 @@ test.each([
   ['docs/for-testers', 1, 2],
   ['docs/for-testers', 2, 1],
   ['docs/for-testers', 3, 1],
+  ['docs/for-testers', 4, 1],
+  ['docs/for-testers', 5, 2],
   ['docs/reference/test-kit', 0, 1],
 ])(
   'the Playwright example in %s (block %i) passes',
