@@ -6,6 +6,7 @@ import { defineConfig } from '@playwright/test'
 import { CHROMIUM_ARGS } from './e2e/chromium-args.ts'
 import { findFreePort } from './e2e/free-port.ts'
 import { findChromium, toLaunchOptions } from './scripts/run/chromium.mjs'
+import { WORKERS } from './scripts/run/workers.mjs'
 
 // Each worker reloads this file, so the port and the Chromium path are shared through environment variables.
 process.env.VITRINE_E2E_PORT ??= String(await findFreePort())
@@ -31,7 +32,7 @@ export default defineConfig({
   grep: new RegExp(process.env.VITRINE_E2E_PATTERN ?? ''),
   fullyParallel: true,
   forbidOnly: true,
-  workers: 2,
+  workers: WORKERS,
   // Browsers occasionally stall on a busy machine. Tests that pass only on retry are reported as flaky and
   // should be investigated.
   retries: 1,

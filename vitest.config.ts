@@ -1,4 +1,4 @@
-// Configures the unit tests, which run on two threads in Node.js. Most layers have no observable module
+// Configures the unit tests, which run on one thread per core in Node.js. Most layers have no observable module
 // state, so their tests share one module graph per thread, which saves most of the startup time. The rest are
 // isolated per file. `npx vitest run FILE` runs the sources directly. `npm test` compiles them first,
 // which is faster only for many tests.
@@ -13,6 +13,7 @@ import {
   SKIPPED_FILES,
   toCompiledPath,
 } from './scripts/build/unit-tests.ts'
+import { WORKERS } from './scripts/run/workers.mjs'
 
 // The test threads inherit these V8 flags, most of which `NODE_OPTIONS` and `execArgv` reject.
 const V8_FLAGS = [
@@ -39,7 +40,7 @@ export default defineConfig(({ mode }) => {
     test: {
       environment: 'node',
       pool: 'threads',
-      maxWorkers: 2,
+      maxWorkers: WORKERS,
       testTimeout: 180_000,
       hookTimeout: 180_000,
       // `npm test -- --lesson NAME` selects its tests with this pattern (see scripts/run/tiers/course-item.mjs).

@@ -12,6 +12,7 @@ await runSubcommand(
     ],
     modules: (scenarios) => [['tsx', 'scripts/generate/preloaded-modules.ts', ...scenarios]],
     pictures: (lessons) => [['tsx', 'scripts/generate/lesson-pictures.ts', ...lessons]],
+    'test-times': () => [['tsx', 'scripts/generate/test-times.ts']],
     screenshots: () => [['tsx', 'scripts/generate/screenshot.ts']],
   },
   process.argv.slice(2),

@@ -25,8 +25,11 @@ export const readModuleGraph = (files: readonly SourceFile[]): ModuleGraph =>
       .map((file) => [file.path, readFileImports(file).flatMap(listTargets)]),
   )
 
-/** Returns `targets` and every module that imports one of them, directly or transitively. */
-export function findImporters(graph: ModuleGraph, targets: readonly string[]): ReadonlySet<string> {
+/** Maps `targets` to 0, and every module that depends on one of them to the length of its shortest chain of imports. */
+export function measureImportDistances(
+  graph: ModuleGraph,
+  targets: readonly string[],
+): ReadonlyMap<string, number> {
   const importers = new Map<string, string[]>()
   for (const [from, dependencies] of graph)
     for (const to of dependencies) {
@@ -34,8 +37,10 @@ export function findImporters(graph: ModuleGraph, targets: readonly string[]): R
       if (existing === undefined) importers.set(to, [from])
       else existing.push(from)
     }
-  // A Set's iterator also visits the entries that are added meanwhile.
-  const found = new Set(targets)
-  for (const path of found) for (const importer of importers.get(path) ?? []) found.add(importer)
-  return found
+  // A Map's iterator also visits the entries that are added meanwhile, which makes this a breadth-first search.
+  const distances = new Map(targets.map((path) => [path, 0]))
+  for (const [path, distance] of distances)
+    for (const importer of importers.get(path) ?? [])
+      if (!distances.has(importer)) distances.set(importer, distance + 1)
+  return distances
 }

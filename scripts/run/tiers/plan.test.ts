@@ -1,58 +1,79 @@
 import { expect, test } from 'vitest'
+import { countWorkers } from '../workers.mjs'
 import { planQuickTier } from './plan.ts'
 
 const LESSONS = 'src/features/lessons/scenarios'
-const SLOW_TESTS = [
-  'src/job/sync.test.ts',
-  'src/workflows/async.test.ts',
-  'src/workflows/suspended-jobs.test.ts',
-]
-const OTHER_FILES = [
-  'src/job/sync.ts',
-  'src/job/quick.test.ts',
-  `${LESSONS}/dns.yaml`,
-  `${LESSONS}/drain.yaml`,
-  'e2e/lab.spec.ts',
-  'e2e/jobs.spec.ts',
-]
-const files = [
-  ...[...SLOW_TESTS, `${LESSONS}/lessons.test.ts`].map((path) => ({
-    path,
-    text: "import 'node:child_process'",
-  })),
-  ...OTHER_FILES.map((path) => ({ path, text: '' })),
-]
+const SOURCES = {
+  'src/job/sync.ts': '',
+  'src/job/index.ts': "import './sync.ts'",
+  'src/job/types.test.ts': "import 'node:child_process'; import type { Job } from './sync.ts'",
+  'src/job/quick.test.ts': "import './sync.ts'",
+  'src/workflows/far.test.ts': "import 'node:child_process'; import '../job/index.ts'",
+  'src/workflows/long.test.ts': "import 'node:child_process'; import '../job/index.ts'",
+  'src/workflows/near.test.ts': "import 'node:child_process'; import '../job/sync.ts'",
+  [`${LESSONS}/lessons.test.ts`]: "import 'node:child_process'",
+  [`${LESSONS}/dns.yaml`]: '',
+  [`${LESSONS}/drain.yaml`]: '',
+  'e2e/lab.spec.ts': '',
+  'e2e/jobs.spec.ts': '',
+}
+const [TYPES, FAR, LONG, NEAR] = ['job/types', 'workflows/far', 'workflows/long', 'workflows/near'].map(
+  (name) => `src/${name}.test.ts`,
+) as [string, string, string, string]
+
+const plan = (...changedPaths: readonly string[]) =>
+  planQuickTier(
+    Object.entries(SOURCES).map(([path, text]) => ({ path, text })),
+    changedPaths,
+    { maxSeconds: 100, secondsByTest: { [NEAR]: 40, [FAR]: 10, [LONG]: 200 } },
+  )
 
 test('without changes, skips all slow files and runs only the pod-creation lesson', () => {
-  expect(planQuickTier(files, [])).toEqual({
+  expect(plan()).toEqual({
     added: [],
+    deferred: [],
     lessons: ['pod-creation'],
-    unitFiles: 5,
-    leftOut: SLOW_TESTS,
+    unitFiles: 6,
+    leftOut: [TYPES, FAR, LONG, NEAR],
     specFiles: 2,
     changedSpecs: [],
   })
 })
 
-test('adds the slow tests that are named after a changed file or its folder', () => {
-  const { added, leftOut } = planQuickTier(files, ['src/job/sync.ts', 'README.md'])
-  expect(added).toEqual([
-    { path: 'src/job/sync.test.ts', why: 'is named after src/job/sync.ts' },
-    { path: 'src/workflows/suspended-jobs.test.ts', why: 'is named after src/job/sync.ts' },
-  ])
-  expect(leftOut).toEqual(['src/workflows/async.test.ts'])
+test('adds the nearest tests that fit, and lists the other affected ones', () => {
+  expect(plan('src/job/sync.ts', 'README.md')).toMatchObject({
+    added: [
+      { path: NEAR, distance: 1 },
+      { path: FAR, distance: 2 },
+    ],
+    deferred: [LONG],
+    leftOut: [TYPES, LONG],
+  })
 })
 
-test('a changed test runs, and adds no others', () => {
-  const { added, changedSpecs } = planQuickTier(files, ['src/job/sync.test.ts', 'e2e/jobs.spec.ts'])
-  expect(added).toEqual([{ path: 'src/job/sync.test.ts', why: 'has changed' }])
-  expect(changedSpecs).toEqual(['e2e/jobs.spec.ts'])
+test('a changed test runs however long it is, and adds no others', () => {
+  expect(plan(LONG, 'e2e/jobs.spec.ts')).toMatchObject({
+    added: [{ path: LONG, distance: 0 }],
+    changedSpecs: ['e2e/jobs.spec.ts'],
+  })
+})
+
+test('a file that nothing imports adds the tests of the nearest folder', () => {
+  expect(plan('src/job/recordings/retry.json').added).toMatchObject([{ path: TYPES }])
 })
 
 test('ignores deleted tests', () => {
-  expect(planQuickTier(files, ['src/gone.test.ts', 'e2e/gone.spec.ts'])).toEqual(planQuickTier(files, []))
+  expect(plan('src/gone.test.ts', 'e2e/gone.spec.ts')).toEqual(plan())
+})
+
+test.each([
+  [2, 24, 2],
+  [16, 16, 5],
+  [4, 2, 1],
+])('%i cores and %i GiB run %i workers', (cores, gibibytes, workers) => {
+  expect(countWorkers(cores, gibibytes * 2 ** 30)).toBe(workers)
 })
 
 test.each([`${LESSONS}/dns.yaml`, `${LESSONS}/golden/dns.txt`])('%s adds its lesson', (path) => {
-  expect(planQuickTier(files, [path]).lessons).toEqual(['pod-creation', 'dns'])
+  expect(plan(path).lessons).toEqual(['pod-creation', 'dns'])
 })

@@ -1,16 +1,19 @@
 // Plans the quick tier (`npm test` without `--all`): the fast unit test files, the `pod-creation` lesson, and
-// the slow tests that have changed or are named after a changed file.
+// the changed lessons and the slow tests that are nearest to a changed file.
 
 import { posix } from 'node:path'
 import type { SourceFile } from '../../lint/source-tree.ts'
+import { isCode } from '../../lint/source-tree.ts'
 import { readModuleGraph } from './module-graph.ts'
-import type { SelectedTest } from './related-tests.ts'
-import { selectRelatedTests } from './related-tests.ts'
+import type { AffectedTest } from './related-tests.ts'
+import { rankAffectedTests, takeWithin } from './related-tests.ts'
 import { findSlowTests, isUnitTest } from './slow-tests.ts'
 
 export interface Plan {
   /** The slow tests that run because of a change. */
-  readonly added: readonly SelectedTest[]
+  readonly added: readonly AffectedTest[]
+  /** The paths of the affected slow tests that don't fit in the time, nearest first. */
+  readonly deferred: readonly string[]
   /** The lessons that `lessons.test.ts` runs. */
   readonly lessons: readonly string[]
   /** The total number of unit test files. */
@@ -30,15 +33,32 @@ const ALWAYS_RUN_LESSON = 'pod-creation'
 const isLesson = (path: string): boolean => posix.dirname(path) === LESSONS_DIR && path.endsWith('.yaml')
 const isSpec = (path: string): boolean => /^e2e\/[^/]+\.spec\.ts$/.test(path)
 
-export function planQuickTier(files: readonly SourceFile[], changedPaths: readonly string[]): Plan {
+/** @param time the total duration of the added tests, and the expected duration of each */
+export function planQuickTier(
+  files: readonly SourceFile[],
+  changedPaths: readonly string[],
+  time: { readonly maxSeconds: number; readonly secondsByTest: Readonly<Record<string, number>> },
+): Plan {
   const paths = files.map(({ path }) => path)
-  const slowTests = findSlowTests(readModuleGraph(files)).filter((path) => path !== LESSON_TESTS)
-  const added = selectRelatedTests([...slowTests, ...paths.filter(isLesson)], changedPaths)
+  const graph = readModuleGraph(files)
+  const slowTests = findSlowTests(graph).filter((path) => path !== LESSON_TESTS)
+  const imported = new Set([...graph.values()].flat())
+  const changedLessons = paths
+    .filter(isLesson)
+    .map((path) => posix.basename(path, '.yaml'))
+    .filter((name) =>
+      [`${name}.yaml`, `golden/${name}.txt`].some((file) => changedPaths.includes(`${LESSONS_DIR}/${file}`)),
+    )
+  const changedData = changedPaths.filter(
+    (path) => !isCode(path) && !imported.has(path) && !path.startsWith(`${LESSONS_DIR}/`),
+  )
+  const affected = rankAffectedTests(graph, slowTests, changedPaths, changedData, time.secondsByTest)
+  const added = takeWithin(affected, time.maxSeconds)
   const addedPaths = added.map(({ path }) => path)
-  const addedLessons = addedPaths.filter(isLesson).map((path) => posix.basename(path, '.yaml'))
   return {
     added,
-    lessons: [...new Set([ALWAYS_RUN_LESSON, ...addedLessons])],
+    deferred: affected.filter((test) => !added.includes(test)).map(({ path }) => path),
+    lessons: [...new Set([ALWAYS_RUN_LESSON, ...changedLessons])],
     unitFiles: paths.filter(isUnitTest).length,
     leftOut: slowTests.filter((path) => !addedPaths.includes(path)),
     specFiles: paths.filter(isSpec).length,

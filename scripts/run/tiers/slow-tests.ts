@@ -3,7 +3,7 @@
 
 import { COMPUTED_IMPORT } from '../../lint/import-graph.ts'
 import type { ModuleGraph } from './module-graph.ts'
-import { findImporters } from './module-graph.ts'
+import { measureImportDistances } from './module-graph.ts'
 
 export const EXPENSIVE_IMPORTS = [
   // Booting a cluster, or even a single apiserver or node, requires the simulator.
@@ -32,5 +32,7 @@ export const isUnitTest = (path: string): boolean => /^(src|scripts)\/.*\.test\.
 
 export function findSlowTests(graph: ModuleGraph): readonly string[] {
   const graphWithoutInstaller = new Map([...graph].filter(([path]) => path !== INSTALLER))
-  return [...findImporters(graphWithoutInstaller, EXPENSIVE_IMPORTS)].filter(isUnitTest).sort()
+  return [...measureImportDistances(graphWithoutInstaller, EXPENSIVE_IMPORTS).keys()]
+    .filter(isUnitTest)
+    .sort()
 }
