@@ -193,3 +193,20 @@ test('untrusted text is never used as HTML, a script or a script URL', async ({ 
   })
   expect(await page.evaluate('reported')).toEqual(['what a report looks like'])
 })
+
+test('a link pauses at its limit, and leaving it keeps the saved work', async ({ page, open }) => {
+  const lab = await open({ query: { scenario: 'lab' } })
+  await lab.kubectl('kubectl create namespace mine')
+  const labUrl = page.url()
+  page.on('dialog', (dialog) => dialog.accept())
+  const run = '(sleep 8; kubectl scale deployment shop --replicas=2000000) & sleep 600'
+  await page.goto(`./?${new URLSearchParams({ run, lang: 'en' })}`)
+  const notice = page.getByRole('alert').filter({ hasText: 'The simulation is paused' })
+  await expect(notice).toContainText('100 Pods')
+  await notice.getByRole('button', { name: 'Continue anyway' }).click()
+  await expect(notice).toContainText('200 Pods')
+  await notice.getByRole('button', { name: 'Leave' }).click()
+  await page.waitForURL(/\/\?lang=en$/)
+  await page.goto(`${labUrl}#resume`)
+  expect(await lab.kubectl('kubectl get namespaces')).toContain('mine')
+})

@@ -32,6 +32,7 @@ import type { SimulatorEvent } from './trace.ts'
 import type { TraceRecorder } from './trace-recorder.ts'
 import { SIMULATOR_ID } from './trace-recorder.ts'
 import { Transport } from './transport.ts'
+import { workMeter } from './work-meter.ts'
 
 export class Simulator implements FaultContext {
   /** The virtual time. It never decreases, and no queued delivery is due before it. */
@@ -124,6 +125,7 @@ export class Simulator implements FaultContext {
    * @throws `SimulationFailure` if handling the delivery throws
    */
   step(): Delivery | undefined {
+    workMeter.observer?.onDelivery()
     const delivery = this.transport.queue.take()
     if (delivery === undefined) return undefined
     assert(delivery.deliveredAt >= this.now, 'simulated time must not move backward')

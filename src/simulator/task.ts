@@ -6,6 +6,7 @@ import { assert, SimulatorInvariantError } from './assert.ts'
 import { IdMap } from './collections/id-map.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Context } from './process.ts'
+import { countSteps } from './work-meter.ts'
 
 /** A plain-data request from a task to its runtime. */
 export interface Effect {
@@ -131,6 +132,9 @@ export interface Recovery {
   readonly result: unknown
 }
 
+/** An effect may run a whole program, such as `sort`, so it counts as many steps. */
+const STEPS_PER_EFFECT = 100
+
 /** Passed to `drive` instead of an effect result when a task runs for the first time. */
 const NOT_STARTED = Symbol('beginning')
 
@@ -241,6 +245,7 @@ export class TaskRunner<S> {
   }
 
   private startEffect(state: S, task: TaskState, effect: Effect, context: Context): Outcome {
+    countSteps(STEPS_PER_EFFECT)
     task.pendingEffect = effect
     if (!isAllEffect(effect)) return this.runtime.perform(state, effect, task.token, context, task)
     const { effects } = effect
@@ -276,7 +281,10 @@ export class TaskRunner<S> {
     if (existing !== undefined) return existing
     const generator = this.createGenerator(task)
     resolveLazyCodeEffects(generator, generator.next(), context)
-    for (const value of task.transcript) resolveLazyCodeEffects(generator, generator.next(value), context)
+    for (const value of task.transcript) {
+      countSteps(STEPS_PER_EFFECT)
+      resolveLazyCodeEffects(generator, generator.next(value), context)
+    }
     return generator
   }
 }

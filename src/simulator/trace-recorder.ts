@@ -4,6 +4,7 @@ import { hashInteger, PlainHasher } from './plain-data.ts'
 import type { Delivery, ProcessId } from './process.ts'
 import { processId } from './process.ts'
 import type { LocalEvent, RecordedEvent, SimulatorEvent, TraceEvent } from './trace.ts'
+import { countStored } from './work-meter.ts'
 
 /** The process ID that the simulator uses for its own messages and events. */
 export const SIMULATOR_ID: ProcessId = processId('kernel')
@@ -68,6 +69,7 @@ export class TraceRecorder {
   /** Records a process-local event and returns its `seq`. */
   recordLocal(process: ProcessId, event: LocalEvent, at: Micros, cause: number): number {
     const seq = ++this.seq
+    if (event.type === 'output') countStored(event.stdout.length + event.stderr.length)
     if (!this.options.ignoredEventTypes.has(event.type)) {
       const recorded =
         event.type === 'storage' && event.modRevision === undefined

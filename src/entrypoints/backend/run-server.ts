@@ -6,8 +6,10 @@ import { toCallError } from './call-error.ts'
 import { lazyCode } from './lazy-code.ts'
 import type { Download } from './load-modules.ts'
 import { loadModules } from './load-modules.ts'
-import type { Work } from './run-jobs.ts'
 import { createWork } from './run-jobs.ts'
+
+/** Captures an exception in `result`. If the slice was interrupted, the job may start again after `resumed`. */
+type RunSlice = <T>(slice: () => T) => { readonly result: Promise<T>; readonly resumed?: Promise<void> }
 
 /**
  * Returns the handler for messages from the pool.
@@ -17,6 +19,7 @@ export function serveRuns(
   post: (message: RunnerMessage) => void,
   yieldToEventLoop: () => Promise<unknown>,
   download: Download = (load) => load(),
+  runSlice: RunSlice = (slice) => ({ result: new Promise((resolve) => resolve(slice())) }),
 ): (message: RunnerRequest) => void {
   const activeRunIds = new Set<number>()
 
@@ -26,13 +29,13 @@ export function serveRuns(
       // Yield first, because dragging a slider cancels most jobs before their first slice.
       await yieldToEventLoop()
       if (!activeRunIds.has(id)) return
-      // The promise captures an exception, which is ignored below if a module was missing.
-      const slice = new Promise<ReturnType<Work['next']>>((resolve) => resolve(work.next()))
+      const { result: slice, resumed } = runSlice(() => work.next())
       const missing = lazyCode.takeMissing()
-      if (missing !== undefined) {
+      if (missing !== undefined || resumed !== undefined) {
         // The slice ended in the middle of a delivery, so the job has to start again.
         slice.catch(() => {})
-        await download(() => loadModules([missing]))
+        await resumed
+        if (missing !== undefined) await download(() => loadModules([missing]))
         return run(id, job)
       }
       const { done, value: view } = await slice

@@ -8,11 +8,14 @@ import { showNotice } from '../../ui/store/notices.ts'
 import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import workerUrl from '../worker/worker-entry.ts?worker&url'
+import { withBudgetNotice } from './budget-notice.ts'
 
 export const createWorker = (name = ''): Worker =>
-  isSingleFile
-    ? new Worker(pageFileUrl(PACKED_WORKER), { name })
-    : withDownloadRetry(new Worker(workerUrl, { type: 'module', name }))
+  withBudgetNotice(
+    isSingleFile
+      ? new Worker(pageFileUrl(PACKED_WORKER), { name })
+      : withDownloadRetry(new Worker(workerUrl, { type: 'module', name })),
+  )
 
 /** Creates the worker in a microtask. The first message posted before then must be JSON-serializable. */
 export function startWorker(): WorkerLike {

@@ -1,5 +1,5 @@
-// Runs a backend whose code arrives while it is in use. If an operation misses a module, it is undone, and it
-// runs again once that module has arrived. Other operations run in the meantime, and may withdraw it.
+// Runs a backend whose code arrives while it is in use. If an operation misses a module or exceeds the budget, it
+// is undone, and runs again once it can continue. Other operations run in the meantime, and may withdraw it.
 // The backend itself is lazy too, so that the start page's cluster can boot while it downloads.
 
 import RECORDED_MODULES from '../../features/lessons/scenarios/modules.generated.json'
@@ -21,6 +21,7 @@ import {
 } from '../backend/load-modules.ts'
 import { isReadOnlyCall } from '../backend/read-only-calls.ts'
 import type { SessionBackend } from '../backend/session-backend.ts'
+import { getLimitsToOpen, LinkBudget } from './link-budget.ts'
 
 /** It must use its modules synchronously, even if it returns a promise. */
 type Operation<T> = (backend: SessionBackend) => T | Promise<T>
@@ -53,11 +54,11 @@ function listModulesToPreload(name: CallName, args: readonly unknown[]): readonl
   return [...schemas, ...scenarioModules]
 }
 
+const SESSION_CALLS: readonly CallName[] = ['open', 'openApplication', 'openWalkthrough']
+
 /** After these calls, a waiting action would run in a different place from the one that it was meant for. */
 const NAVIGATION_CALLS: readonly CallName[] = [
-  'open',
-  'openApplication',
-  'openWalkthrough',
+  ...SESSION_CALLS,
   'next',
   'back',
   'goToStep',
@@ -69,21 +70,26 @@ const isLineCall = (name: CallName | undefined): boolean => name === 'kubectl' |
 
 const createWithdrawal = (): CommandError =>
   new CommandError(WITHDRAWN, {
-    en: 'An action that was waiting for a download was canceled.',
-    'zh-CN': '已取消一个正在等待下载的操作。',
+    en: 'An action that was waiting to run was canceled.',
+    'zh-CN': '已取消一个尚未执行的操作。',
   })
+
+const raceWithAbort = (promise: Promise<void> | undefined, signal: AbortSignal): Promise<unknown> =>
+  Promise.race([promise, new Promise((resolve) => signal.addEventListener('abort', resolve))])
 
 export class OnDemandBackend {
   private readonly download: Download
   private readonly options: BackendOptions
+  private readonly budget: LinkBudget
   private backend: SessionBackend | undefined
   /**
-   * The operations that wait for a module of the simulation. An action has the name of its call, and aborting
+   * The operations that wait for a module of the simulation or for the budget. An action has the name of its call, and aborting
    * withdraws it. A query or a tick has none, and aborting repeats it.
    */
   private readonly waiting = new Map<AbortController, CallName | undefined>()
 
-  constructor(options: BackendOptions, download: Download) {
+  constructor(options: BackendOptions, download: Download, budget = new LinkBudget()) {
+    this.budget = budget
     this.download = download
     this.options = options
   }
@@ -119,24 +125,37 @@ export class OnDemandBackend {
       ]),
     )
     const action = isReadOnlyCall(name) ? undefined : name
-    const result = await this.run((backend) => backend.callAsync(name, args), action, onWait)
+    const { limits } = this.budget
+    const opensSession = SESSION_CALLS.includes(name)
+    if (opensSession) this.budget.reset(getLimitsToOpen(name, args))
+    const result = await this.run((backend) => backend.callAsync(name, args), action, onWait).catch(
+      (error: unknown) => {
+        // The previous session stays open.
+        if (opensSession) this.budget.reset(limits)
+        throw error
+      },
+    )
     // The action may have removed the need for a module, as ^C does during `sleep 600; helm list`.
     if (action !== undefined) this.abortWaiting((other) => other === undefined)
     return result
   }
 
-  /** Runs an operation, and repeats it until it misses no module. Only `call` passes the other arguments. */
+  /** Runs an operation, and repeats it until it is complete. Only `call` passes the other arguments. */
   async run<T>(operation: Operation<T>, action?: CallName, onWait?: () => void): Promise<T> {
     const backend = this.backend ?? (await this.loadBackend())
     for (;;) {
       const rollBack = backend.savepoint()
-      const result = new Promise<T>((resolve) => resolve(operation(backend)))
+      const { result, resumed } = this.budget.run(() => operation(backend))
       const missing = lazyCode.takeMissing()
-      if (missing === undefined) return result
+      if (missing === undefined && resumed === undefined) return result
       result.catch(() => {})
       rollBack()
       onWait?.()
-      await this.waitForModule(missing, action)
+      if (missing === undefined) await this.waitFor((signal) => raceWithAbort(resumed, signal), action, true)
+      else {
+        const load = (signal: AbortSignal) => this.download(() => loadModules([missing]), signal)
+        await this.waitFor(load, action, isSimulationModule(missing))
+      }
     }
   }
 
@@ -146,11 +165,15 @@ export class OnDemandBackend {
     return this.backend
   }
 
-  private async waitForModule(name: string, action: CallName | undefined): Promise<void> {
+  private async waitFor(
+    wait: (signal: AbortSignal) => Promise<unknown>,
+    action: CallName | undefined,
+    canAbort: boolean,
+  ): Promise<void> {
     const controller = new AbortController()
-    if (isSimulationModule(name)) this.waiting.set(controller, action)
+    if (canAbort) this.waiting.set(controller, action)
     try {
-      await this.download(() => loadModules([name]), controller.signal)
+      await wait(controller.signal)
     } catch (error) {
       if (!controller.signal.aborted) throw error
     } finally {

@@ -1,13 +1,20 @@
 // The page's backend, which runs in a Web Worker to keep the simulation off the main thread. It drives the
 // simulation from the wall clock, handles calls and sends frames.
 
-import type { BackendMessage, CallMessage, CallName, DownloadStatus } from '../../session/protocol/calls.ts'
+import type {
+  BackendMessage,
+  BudgetStatus,
+  CallMessage,
+  CallName,
+  DownloadStatus,
+} from '../../session/protocol/calls.ts'
 import type { RunnerMessage, RunnerRequest } from '../../session/protocol/runs.ts'
 import { toCallError } from '../backend/call-error.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import { ALL_MODULES, loadModules } from '../backend/load-modules.ts'
 import { isReadOnlyCall } from '../backend/read-only-calls.ts'
 import { Downloader, downloadChunks, prefetch } from './downloads.ts'
+import { LinkBudget, SESSION_LIMITS } from './link-budget.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 import { ServedCluster } from './served-cluster.ts'
 
@@ -26,13 +33,19 @@ const PREFETCH_TIMEOUT_MILLIS = 10_000
 /** The page repeats these queries or checks their results, so later calls needn't wait for their code. */
 const BACKGROUND_CALLS: readonly CallName[] = ['logView', 'headlines', 'hint']
 
-const post = (message: BackendMessage | RunnerMessage | DownloadStatus): void => postMessage(message)
+const post = (message: BackendMessage | RunnerMessage | DownloadStatus | BudgetStatus): void =>
+  postMessage(message)
 const sleep = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis))
 
 Object.assign(globalThis, { downloadChunks })
 
 const downloader = new Downloader((hasFailed) => post({ type: 'download-status', hasFailed }))
 const { download } = downloader
+
+const budget = new LinkBudget(
+  () => performance.now(),
+  (exceeded) => post({ type: 'budget-status', exceeded }),
+)
 
 const host = new OnDemandBackend(
   {
@@ -42,6 +55,7 @@ const host = new OnDemandBackend(
     onPanic: ({ process, during, error }) => console.error(`${process} panicked at ${during}:`, error),
   },
   download,
+  budget,
 )
 
 /** Returns a function that starts `task`, or repeats it afterward if it is already running. */
@@ -159,8 +173,15 @@ let callQueue = sleep(0)
 let runServer: Promise<(message: RunnerRequest) => void> | undefined
 
 function serveRun(message: RunnerRequest): void {
+  // Each run gets a full budget.
+  budget.reset(budget.limits ?? SESSION_LIMITS)
   runServer ??= download(() => import('../backend/run-server.ts')).then(({ serveRuns }) =>
-    serveRuns(post, () => sleep(0), download),
+    serveRuns(
+      post,
+      () => sleep(0),
+      download,
+      (slice) => budget.run(slice),
+    ),
   )
   runServer.then(
     (serve) => serve(message),
@@ -174,6 +195,7 @@ const isForRunner = (value: unknown): value is RunnerRequest =>
 function receive(message: unknown): void {
   if (isForRunner(message)) return serveRun(message)
   if (Object(message).type === 'retry-download') downloader.retry()
+  if (Object(message).type === 'raise-budget') budget.raise()
   // Ignore malformed messages, because there is no caller to respond to.
   if (!isCall(message)) return
   const previous = callQueue

@@ -3,6 +3,7 @@
 
 import type { JsonObject } from '../../simulator/json.ts'
 import type { Micros } from '../../simulator/micros.ts'
+import { countStored } from '../../simulator/work-meter.ts'
 import type { Identity, Owner } from './identity.ts'
 import { hasPermission, READ, ROOT as SUPERUSER, WRITE } from './identity.ts'
 
@@ -192,6 +193,7 @@ export class Files {
     const existingText = append && old?.kind === 'file' ? old.text : ''
     // Exceeding the length limit is reported as a full disk.
     if (existingText.length + text.length > MAX_TEXT_LENGTH) throw new FileError('No space left on device')
+    countStored(text.length)
     const baseEntry = old?.kind === 'file' ? old : { mode }
     const sizeFields =
       append && 'bytes' in baseEntry ? { ...baseEntry, bytes: (baseEntry.bytes ?? 0) + text.length } : {}

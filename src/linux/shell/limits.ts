@@ -1,6 +1,7 @@
 // Limits on a process's string length, nesting depth and command count. A process that exceeds a limit exits
 // with a clear message, at the same point in every JavaScript engine.
 import type { Task } from '../../simulator/task.ts'
+import { countSteps } from '../../simulator/work-meter.ts'
 import { MAX_TEXT_LENGTH } from '../files/files.ts'
 import { ShellError } from './control-flow.ts'
 import type { Signal } from './system.ts'
@@ -15,6 +16,7 @@ const COMMAND_BATCH_SIZE = 50
  * top-level loop can continue in a new task.
  */
 const MAX_COMMANDS = 100_000
+const CHARACTERS_PER_STEP = 1_000
 
 /**
  * Terminates the entire process, not just the subshell that hit the limit. Otherwise the process would start
@@ -27,6 +29,7 @@ export class LimitExceededError extends ShellError {}
  * the end.
  */
 export function enforceLengthLimit(text: string): string {
+  countSteps(1 + text.length / CHARACTERS_PER_STEP)
   if (text.length <= MAX_TEXT_LENGTH) return text
   throw new LimitExceededError(`out of memory: a string is limited to ${MAX_TEXT_LENGTH} characters here`)
 }

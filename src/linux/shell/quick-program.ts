@@ -1,6 +1,7 @@
 // Runs a quick program, which takes no simulated time, in a single step with all of its input. A program that
 // processes each line independently is instead rerun whenever more lines arrive.
 import type { Task } from '../../simulator/task.ts'
+import { countStored } from '../../simulator/work-meter.ts'
 import { FileError } from '../files/files.ts'
 import { ShellError } from './control-flow.ts'
 import type { OutputChunk, Program, ProgramContext } from './program.ts'
@@ -78,6 +79,7 @@ function* readDescriptorArgs(argv: readonly string[], streams: Streams): Task<Re
 function invokeProgram(program: Program, call: Call): ProgramResult {
   try {
     const exitCode = program(call)
+    countStored(call.out.length)
     return { chunks: [...call.flushedChunks, { out: call.out, err: call.err }], exitCode }
   } catch (error) {
     if (error instanceof StdinRequired) return { chunks: [], exitCode: null }

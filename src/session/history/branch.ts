@@ -10,6 +10,7 @@ import { Simulator } from '../../simulator/simulator.ts'
 import type { SimulatorOptions } from '../../simulator/simulator-options.ts'
 import type { TraceEvent } from '../../simulator/trace.ts'
 import { isMessage } from '../../simulator/trace.ts'
+import { workMeter } from '../../simulator/work-meter.ts'
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
 import { performCommand } from '../commands/commands.ts'
 import type { DiagramTables } from '../projections/diagram-tables.ts'
@@ -411,6 +412,7 @@ export class Branch {
   private updateProjections(): void {
     advanceTimelines(this.timelines, this.projectedLength, this.recording.length)
     this.projectedLength = this.recording.length
+    workMeter.observer?.onPodCount(this.diagram.at(this.projectedLength).pods.size)
   }
 
   private takeCheckpoint(): void {

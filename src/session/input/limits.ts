@@ -34,15 +34,20 @@ export const LIMITS = {
   link: 64 * 1024,
   linkCommands: 1_000,
   /**
-   * The limits for a walkthrough link (`?run=`, `?off=`): its actions, the characters in each, the Pods in its
-   * cluster, the deliveries that all actions may cause, those among them that resume the shell, and the virtual time that `step` may skip after a switch.
+   * The limits for a walkthrough link (`?run=`, `?off=`): its actions, the characters in each, and the virtual
+   * time that `step` may skip after a switch.
    */
   linkActions: 10,
   linkLine: 2_000,
-  linkPods: 100,
-  linkDeliveries: 200_000,
-  linkShellDeliveries: 1_500,
   linkStepsMicros: HOUR_MICROS / 2,
+  /**
+   * The page pauses a session from a link or a file at these limits: computing time, stored characters, and the
+   * Pods of a walkthrough link or of any other session. See `entrypoints/worker/link-budget.ts`.
+   */
+  linkMillis: 10_000,
+  linkBytes: 256 * 1024 * 1024,
+  linkPods: 100,
+  sessionPods: 5_000,
   /**
    * The limits for a history file, which is used when a link would be too long: its length in characters, its
    * number of commands, and its virtual duration.

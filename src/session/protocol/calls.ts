@@ -387,6 +387,18 @@ export type BackendMessage =
 /** The error code of a call that was canceled while it waited for a download. The call has had no effect. */
 export const WITHDRAWN = 'Withdrawn'
 
+/** A limit of a link's budget: computing time in milliseconds, stored bytes, or Pods. */
+export interface ExceededLimit {
+  readonly resource: 'millis' | 'bytes' | 'pods'
+  readonly limit: number
+}
+
+export interface BudgetStatus {
+  readonly type: 'budget-status'
+  /** Set while the simulation waits for the page to send the message `raise-budget`. */
+  readonly exceeded: ExceededLimit | null
+}
+
 export interface DownloadStatus {
   readonly type: 'download-status'
   /** True while a call or a run waits for the page to send the message `retry-download`. */

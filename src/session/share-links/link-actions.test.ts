@@ -40,13 +40,6 @@ test.each<Rejection>([
   ['reversed text', [run('echo \u202e')], 'U+202E'],
   ['an unknown machine', [SCALE, off('node-9')], 'control-plane-1'],
   ['a repeated switch', [off('node-1'), off('node-1')], 'twice'],
-  ['too many Pods', [SCALE, run('kubectl scale deployment shop --replicas=100000')], 'after action 2'],
-  ['an endless loop', [run('while true; do :; done')], 'simulation limit'],
-  ...ifFullRun<Rejection>(
-    ['endless output', [run('while true; do seq 9999; sleep 1; done')], 'simulation limit'],
-    ['endless requests', [run('while true; do kubectl get ns >/dev/null; done')], 'simulation limit'],
-    ['an endless job', [run('while true; do kubectl get ns >/dev/null; done &')], 'simulation limit'],
-  ),
 ])('rejects %s, and leaves the cluster untouched', (_name, linkActions, reason) => {
   const session = original.forkAside()
   const { actions, error } = runLinkActions(session, linkActions)

@@ -1,12 +1,9 @@
-// Validates the actions of a walkthrough link, and performs them within fixed limits. Each action starts at a time
-// that depends only on the earlier ones, so a link always produces the same history.
+// Validates the actions of a walkthrough link, and performs them. Each action starts at a time that depends only on
+// the earlier ones, so a link always produces the same history. The worker's `LinkBudget` bounds their work.
 
-import { isNetworkResponse } from '../../cluster/network/pending-requests.ts'
-import { isRequestStreamMessage } from '../../cluster/network/request-streams.ts'
 import { INTERRUPT } from '../../linux/shell/system.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { seconds } from '../../simulator/micros.ts'
-import type { Delivery } from '../../simulator/process.ts'
 import { summarizeCommand } from '../explanations/causality/index.ts'
 import { Follower } from '../explanations/walkthroughs/follower.ts'
 import { CommandOutput } from '../history/command-output.ts'
@@ -21,7 +18,6 @@ import { linkErrors } from './link-errors.ts'
 const HIDDEN_CHARACTERS = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu
 const MACHINE_ROLES: readonly string[] = ['control-plane', 'etcd', 'node']
 const SETTLE_CHECK_MICROS = seconds(1)
-const DELIVERIES_PER_POD_COUNT = 100
 /** The page lists at most this many characters of an output or of a rejected value. */
 const MAX_LISTED_LENGTH = 2_000
 
@@ -62,32 +58,19 @@ function findActionError(
   return undefined
 }
 
-/** These deliveries can be far more expensive than others. The terminal also sends the visitors' requests. */
-const resumesShell = (delivery: Delivery | undefined): boolean =>
-  delivery?.to === 'kubectl' && !isRequestStreamMessage(delivery) && !isNetworkResponse(delivery)
-
 class ActionRunner {
   private readonly session: Session
-  private readonly maxDelivered: number
-  /** The position of the current action, counted from 1. */
-  private number = 0
-  private shellDeliveries = 0
   subject: LinkRun['subject'] = null
 
   constructor(session: Session) {
     this.session = session
-    this.maxDelivered = session.branch.simulator.delivered + LIMITS.linkDeliveries
   }
 
-  /** @throws CommandError if the action exceeds a limit. */
+  /** The last action doesn't settle, because its effects are still to be played. */
   perform(action: LinkAction, isLast: boolean): LinkActionReport {
-    const { session } = this
-    const since = session.cursor
-    this.number++
+    const since = this.session.cursor
     const report = action.type === 'run' ? this.runLine(action) : this.powerOff(action)
-    // The last action's effects are still to be played, so a fork checks that they stay within the limits.
-    if (!isLast) this.settle(session, since)
-    else if (action.type === 'run') this.settle(session.forkAside(), since, false)
+    if (!isLast) this.settle(since)
     return report
   }
 
@@ -101,12 +84,7 @@ class ActionRunner {
     const { session } = this
     const seq = session.kubectl(action.value, {})
     const output = new CommandOutput(session.branch.recording, seq)
-    const isFinished = (): boolean => {
-      output.update()
-      if (output.stdout.length + output.stderr.length <= LIMITS.file) return output.isFinished
-      throw new CommandError('BadLink', linkErrors.tooMuchWork(this.number))
-    }
-    this.simulate(session, session.cursor + LIMITS.settleMicros, isFinished)
+    this.simulate(session.cursor + LIMITS.settleMicros, () => output.update())
     const hasExited = output.finalEvent?.exitCode !== undefined
     // Nobody is at the terminal to end a watch, or to answer a prompt.
     if (!hasExited) session.kubectl(INTERRUPT, {}, true)
@@ -117,32 +95,25 @@ class ActionRunner {
     return { ...action, status, output: showsOutput ? shorten(output.stdout + output.stderr) : '' }
   }
 
-  /** @param awaitsFailures True to wait for the cluster's reaction to a switch too, which can take minutes. */
-  private settle(session: Session, since: number, awaitsFailures = true): void {
+  /** Also waits for the cluster's reaction to a switch, which can take minutes. */
+  private settle(since: number): void {
+    const { session } = this
     const follower = new Follower(session)
     follower.showCreation(false)
     const isReacting = (): boolean =>
       follower.snapshotAt(session.cursor).walkthroughs.some(({ status }) => status === 'running')
     const deadline = since + LIMITS.settleMicros
-    do this.simulate(session, Math.min(deadline, session.cursor + SETTLE_CHECK_MICROS), () => false)
-    while (
-      session.cursor < deadline &&
-      (!hasSettled(session.branch, since) || (awaitsFailures && isReacting()))
-    )
+    do this.simulate(Math.min(deadline, session.cursor + SETTLE_CHECK_MICROS), () => false)
+    while (session.cursor < deadline && (!hasSettled(session.branch, since) || isReacting()))
   }
 
   /** Simulates until `isDone` or the time `until`, and moves the cursor there. */
-  private simulate(session: Session, until: number, isDone: () => boolean): void {
+  private simulate(until: number, isDone: () => boolean): void {
+    const { session } = this
     const { branch } = session
-    const { simulator, recording } = branch
     while (branch.head < until && !isDone()) {
-      if ((simulator.nextAt() ?? Number.POSITIVE_INFINITY) > until) branch.advanceClockTo(until)
-      else if (resumesShell(branch.step())) this.shellDeliveries++
-      if (simulator.delivered > this.maxDelivered || this.shellDeliveries > LIMITS.linkShellDeliveries)
-        throw new CommandError('BadLink', linkErrors.tooMuchWork(this.number))
-      const isCheckDue = simulator.delivered % DELIVERIES_PER_POD_COUNT === 0
-      if (isCheckDue && branch.diagram.at(recording.length).pods.size > LIMITS.linkPods)
-        throw new CommandError('BadLink', linkErrors.tooManyPods(this.number))
+      if ((branch.simulator.nextAt() ?? Number.POSITIVE_INFINITY) > until) branch.advanceClockTo(until)
+      else branch.step()
     }
     session.goTo(branch.head)
   }

@@ -31,16 +31,6 @@ export const linkErrors = {
       `没有名为“${name}”的机器。可用名称：${machines.join('、')}`,
     ),
   alreadyOff: (name: string) => notRun(`it powers off ${name} twice`, `${name} 被重复断电`),
-  tooManyPods: (number: number) =>
-    notRun(
-      `after action ${number}, the cluster would have more than ${LIMITS.linkPods} Pods. Use the Lab for larger workloads`,
-      `第 ${number} 个操作会使集群的 Pod 超过 ${LIMITS.linkPods} 个。更大的工作负载请在实验室中运行`,
-    ),
-  tooMuchWork: (number: number) =>
-    notRun(
-      `it exceeds the simulation limit for a link at action ${number}. Remove endless loops and long waits, or use the Lab`,
-      `执行到第 ${number} 个操作时，模拟量超出了链接的上限。请去掉死循环和长时间的等待，或改用实验室`,
-    ),
   rejected: (reason: string) => notRun(reason, reason),
   noWalkthrough: text(
     'The last command of this link didn’t reach the API server, so it has no walkthrough.',

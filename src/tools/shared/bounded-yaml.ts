@@ -3,6 +3,7 @@
 // size. Aliases are also limited, and duplicate keys are rejected by default.
 import type { Document, DocumentOptions, ParseOptions, SchemaOptions, Tags, YAMLParseError } from 'yaml'
 import { Composer, isAlias, isMap, isPair, isScalar, isSeq, Lexer, LineCounter, Parser } from 'yaml'
+import { countStored } from '../../simulator/work-meter.ts'
 
 /** Size limits for YAML input. */
 export const YAML_LIMITS = {
@@ -103,6 +104,7 @@ export function* readYaml(
   options: Options = KUBECTL_OPTIONS,
   rejectDuplicateKeys = true,
 ): Generator<YamlDocument, void> {
+  countStored(text.length)
   for (const { tree, fail, lines: lineCounter } of parseAndValidate(text, options, rejectDuplicateKeys)) {
     let value: unknown
     try {

@@ -1,5 +1,7 @@
 // Limits the runtime cost of CEL expressions, so that they can't stall the API server. Models the limits of
 // apiserver/pkg/apis/cel. The costs of individual operations approximate those of cel-go.
+
+import { countSteps } from '../../../simulator/work-meter.ts'
 import { CostError } from './errors.ts'
 
 /** The cost limit for one evaluation of an expression. */
@@ -16,6 +18,7 @@ export class CostBudget {
   }
 
   spend(cost: number): void {
+    countSteps(cost)
     this.spent += cost
     if (this.spent > this.limit) throw new CostError()
   }

@@ -4,7 +4,7 @@ import { removeDamagedExams } from '../../../features/practice/ui/exam/exam-stor
 import { isExamTask } from '../../../features/practice/ui/exercise/exam-mode.ts'
 import { call } from '../../../ui/store/backend.ts'
 import { useMode } from '../../../ui/store/mode.ts'
-import { showNotice } from '../../../ui/store/notices.ts'
+import { showNotice, useNotices } from '../../../ui/store/notices.ts'
 import { removeStored, useUnsavedKeys, writeStored } from '../../../ui/store/storage.ts'
 import { useView, waitForView } from '../../../ui/store/view.ts'
 import { recoverSession, startOverActions } from './autosave.ts'
@@ -65,7 +65,9 @@ function watchLiveness(): void {
   }
   useView.subscribe(markAlive)
   setInterval(() => {
-    if (!useView.getState().opened) return
+    // A blocking notice already says what the worker is waiting for.
+    const isWaiting = useNotices.getState().notices.some(({ severity }) => severity === 'blocking')
+    if (!useView.getState().opened || isWaiting) return
     // Any cheap read-only call serves as a ping.
     if (missedPings === 0) call('kinds').then(markAlive, markAlive)
     if (missedPings++ === MAX_MISSED_PINGS)

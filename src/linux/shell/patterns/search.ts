@@ -1,6 +1,8 @@
 // A backtracking pattern matcher. Unlike the built-in RegExp, it counts its steps, so no pattern can stall
 // the simulation and the result is the same in every JavaScript engine. For patterns with alternation it can
 // search for the longest match, as POSIX requires.
+
+import { countSteps } from '../../../simulator/work-meter.ts'
 import type { Alternatives, PatternNode } from './node.ts'
 import { isWordCharacter, PatternError } from './node.ts'
 
@@ -34,6 +36,7 @@ class StepBudget {
   }
 
   spend(steps: number): void {
+    countSteps(steps)
     this.steps += steps
     if (this.steps > this.maxSteps) throw new PatternError('Regular expression too big')
   }

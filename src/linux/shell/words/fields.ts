@@ -1,4 +1,6 @@
 // Collects the fields that a word produces as its parts are expanded in order.
+
+import { countStored } from '../../../simulator/work-meter.ts'
 import { enforceLengthLimit } from '../limits.ts'
 
 export interface Field {
@@ -21,6 +23,7 @@ export class FieldCollector {
 
   /** Adds literal text. Even an empty string produces a field. */
   addLiteral(text: string): void {
+    countStored(text.length)
     this.openField.text = enforceLengthLimit(this.openField.text + text)
     this.openField.glob += escapeGlob(text)
   }

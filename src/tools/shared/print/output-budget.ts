@@ -2,6 +2,7 @@
 // hold, or take unreasonably long. Code that generates text must charge it to the budget first.
 import type { Json } from '../../../simulator/json.ts'
 import { isJsonArray } from '../../../simulator/json.ts'
+import { countSteps } from '../../../simulator/work-meter.ts'
 import { failure } from '../failure.ts'
 
 /** The maximum output length, which is about twice the size of a table of 150,000 Pods. */
@@ -17,6 +18,7 @@ export interface OutputBudget {
 export const createOutputBudget = (): OutputBudget => ({ remaining: MAX_CHARACTERS })
 
 export function consumeBudget(budget: OutputBudget, characters: number): void {
+  countSteps()
   // Ignore negative counts and NaN, which a template could use to bypass the limit.
   if (characters > 0) budget.remaining -= characters
   if (budget.remaining < 0)

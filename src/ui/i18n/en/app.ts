@@ -63,6 +63,16 @@ export const app = {
   copyFailed: 'The browser blocked clipboard access. Copy the text manually.',
   downloadFailed:
     'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If a command is waiting, Ctrl+C cancels it.',
+  budgetPaused: {
+    millis: () =>
+      'The simulation is paused, because it has kept your computer busy for too long. The link or file that you opened may contain an endless loop.',
+    bytes: (limit: number) =>
+      `The simulation is paused, because it has stored over ${limit / 2 ** 20} MiB of data. Continuing may crash this tab.`,
+    pods: (limit: number) =>
+      `The simulation is paused, because the cluster is about to exceed ${limit} Pods. Continuing may slow down this tab.`,
+  },
+  budgetContinue: 'Continue anyway',
+  budgetLeave: 'Leave',
   pageFailedTitle: 'Part of this page couldn’t be displayed',
   pageFailedDescription: 'The connection may be down, or the page may have been updated since you opened it.',
   startOver: 'Start over',

@@ -63,6 +63,13 @@ export const app: Texts<typeof english> = {
   copied: '已复制',
   copyFailed: '浏览器已禁止访问剪贴板，请手动复制。',
   downloadFailed: '部分组件下载失败。请检查网络后重试。如果有命令正在等待，可按 Ctrl+C 取消。',
+  budgetPaused: {
+    millis: () => '模拟已暂停：计算时间过长。你打开的链接或文件中可能有死循环。',
+    bytes: (limit) => `模拟已暂停：保存的数据已超过 ${limit / 2 ** 20} MiB，继续运行可能导致页面崩溃。`,
+    pods: (limit) => `模拟已暂停：集群的 Pod 即将超过 ${limit} 个，继续运行可能导致页面卡顿。`,
+  },
+  budgetContinue: '仍然继续',
+  budgetLeave: '离开',
   pageFailedTitle: '部分页面内容无法显示',
   pageFailedDescription: '可能是网络连接已断开，或网站刚刚更新。',
   startOver: '重新开始',

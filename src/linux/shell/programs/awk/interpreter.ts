@@ -1,4 +1,6 @@
 // A tree-walking interpreter for awk programs.
+
+import { countSteps, countStored } from '../../../../simulator/work-meter.ts'
 import { enforceLengthLimit } from '../../limits.ts'
 import type { AwkFunction, AwkScript, Expression, Rule, Statement } from './ast.ts'
 import { AwkError } from './ast.ts'
@@ -243,6 +245,7 @@ export class AwkInterpreter implements AwkRuntime {
   }
 
   private countStep(): void {
+    countSteps()
     if (++this.steps > MAX_STEPS) throw new AwkError('the program takes too long')
   }
 
@@ -414,8 +417,11 @@ export class AwkInterpreter implements AwkRuntime {
     if (target.kind === 'name') {
       this.set(target.name, value)
       if (target.name === 'NF') this.setFieldCount(toNumber(value))
-    } else if (target.kind === 'item') this.getArray(target.name).set(this.buildKey(target.keys), value)
-    else if (target.kind === 'field') this.setField(Math.trunc(toNumber(this.evaluate(target.index))), value)
+    } else if (target.kind === 'item') {
+      countStored(toText(value).length)
+      this.getArray(target.name).set(this.buildKey(target.keys), value)
+    } else if (target.kind === 'field')
+      this.setField(Math.trunc(toNumber(this.evaluate(target.index))), value)
     else throw new AwkError('syntax error: cannot assign to this')
     return value
   }

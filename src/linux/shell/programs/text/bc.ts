@@ -1,6 +1,8 @@
 // `bc`, the arbitrary-precision calculator. It supports expressions, variables, `scale`, `ibase`, `obase`,
 // `sqrt`, `if` and `while`, but not user-defined functions. The `-l` math library is limited to `scale=20`,
 // `e`, `l`, `s`, `c` and `a`.
+
+import { countSteps } from '../../../../simulator/work-meter.ts'
 import { parseOptions } from '../../options.ts'
 import type { Program } from '../../program.ts'
 import type { RealFunction } from '../real-functions.ts'
@@ -99,6 +101,7 @@ class Calculator {
   }
 
   private runStatement(): void {
+    countSteps()
     if (++this.steps > MAX_STEPS) throw new BcError('the calculation takes too long')
     if (this.accept('{')) {
       while (!this.accept('}')) if (!this.accept('\n') && !this.accept(';')) this.runStatement()

@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest'
+import type { CallArguments, CallName, ExceededLimit } from '../../session/protocol/calls.ts'
+import { WITHDRAWN } from '../../session/protocol/calls.ts'
+import { LinkBudget } from './link-budget.ts'
+import { OnDemandBackend } from './on-demand-backend.ts'
+
+const ENDLESS_AWK = `for i in $(seq 5000); do awk 'BEGIN{for(i=0;i<900000;i++)x+=i}'; done`
+const LATE_SCALE = '(sleep 8; kubectl scale deployment shop --replicas=2000000) & kubectl get pods'
+const MEGABYTE = 'x=x; for i in $(seq 20); do x=$x$x; done'
+
+/** A backend whose clock advances by `millisPerRead` whenever the budget reads it. */
+class BudgetedBackend {
+  exceeded: ExceededLimit | null = null
+  millisPerRead = 0
+  private millis = 0
+  private onPause = (): void => {}
+  readonly budget = new LinkBudget(
+    () => {
+      this.millis += this.millisPerRead
+      return this.millis
+    },
+    (exceeded) => {
+      this.exceeded = exceeded
+      if (exceeded !== null) this.onPause()
+    },
+  )
+  readonly host = new OnDemandBackend({}, (load) => load(), this.budget)
+
+  /** Resolves with the exceeded limit, or with null if the operation finishes. */
+  async untilPause(operation: Promise<unknown>): Promise<ExceededLimit | null> {
+    const paused = new Promise<void>((resolve) => {
+      this.onPause = resolve
+    })
+    await Promise.race([operation, paused])
+    return this.exceeded
+  }
+
+  call<Name extends CallName>(name: Name, ...args: CallArguments<Name>) {
+    return this.host.call(name, args)
+  }
+
+  openLink(...lines: readonly string[]) {
+    return this.call('openWalkthrough', { actions: lines.map((value) => ({ type: 'run', value })) })
+  }
+
+  async skip(seconds: number) {
+    const at = (await this.host.run(({ session }) => session.cursor)) + seconds * 1e6
+    return this.call('seek', { at })
+  }
+}
+
+test.each([
+  ['awk in a loop', ENDLESS_AWK],
+  ['a shell loop', 'while true; do :; done'],
+  ['sed', `while true; do echo x | sed ':a;ba'; done`],
+  ['a container', `kubectl run busy --image=busybox -- sh -c 'while true; do seq 99 | sort; done'; sleep 99`],
+])('pauses a link that computes without end: %s', async (_name, line) => {
+  const backend = new BudgetedBackend()
+  backend.millisPerRead = 0.5
+  expect(await backend.untilPause(backend.openLink(line))).toEqual({ resource: 'millis', limit: 10_000 })
+})
+
+test.each([
+  ['variables', `${MEGABYTE}; for i in $(seq 999); do declare "v$i=$x$i"; done`],
+  ['an array of awk', `awk 'BEGIN{x="x"; for(i=0;i<20;i++)x=x x; for(i=0;i<999;i++)a[i]=x i}'`],
+  ['files', `${MEGABYTE}; echo "$x" >f; while true; do sed -i 1d f; echo "$x" >>f; done`],
+])('pauses a link that stores too much in %s', async (_name, line) => {
+  const backend = new BudgetedBackend()
+  expect(await backend.untilPause(backend.openLink(line))).toMatchObject({ resource: 'bytes' })
+})
+
+test('pauses a background job after the reader has acted, and keeps the reader’s work', async () => {
+  const backend = new BudgetedBackend()
+  await backend.openLink(LATE_SCALE.replace('sleep 8', 'sleep 900'))
+  await backend.call('kubectl', { line: 'kubectl create namespace mine', typed: true })
+  expect(await backend.untilPause(backend.skip(1_000))).toEqual({ resource: 'pods', limit: 100 })
+  const snapshot = await backend.host.run((current) => current.snapshot(0))
+  expect(snapshot?.text).toContain('kubectl create namespace mine')
+})
+
+test('continuing doubles the limit, and gives the history of a run without a budget', async () => {
+  const line = 'kubectl scale deployment shop --replicas=120; sleep 10'
+  const [backend, unlimited] = [new BudgetedBackend(), new BudgetedBackend()]
+  const opened = backend.openLink(line)
+  expect(await backend.untilPause(opened)).toEqual({ resource: 'pods', limit: 100 })
+  backend.budget.raise()
+  expect(await backend.untilPause(opened)).toBeNull()
+  unlimited.budget.onPodCount = () => {}
+  await unlimited.openLink(line)
+  expect(await backend.call('digest')).toBe(await unlimited.call('digest'))
+})
+
+test('has no limits for a built-in scenario, but has them for its saved session', async () => {
+  const backend = new BudgetedBackend()
+  await backend.call('open', { scenario: 'lab' })
+  await backend.call('kubectl', { line: ENDLESS_AWK.replace('5000', '1'), typed: true })
+  expect(backend.budget.limits).toBeNull()
+  const history = await backend.call('export', 'history')
+  backend.millisPerRead = 0.5
+  const restored = backend.call('open', { scenario: 'file', history })
+  expect(await backend.untilPause(restored)).toMatchObject({ resource: 'millis' })
+})
+
+test('opens a long but ordinary history, which takes more than the time limit', async () => {
+  const backend = new BudgetedBackend()
+  await backend.openLink('kubectl get pods')
+  const before = await backend.host.run(({ session }) => session.branch.simulator.delivered)
+  backend.millisPerRead = 0.25
+  expect(await backend.untilPause(backend.skip(600))).toBeNull()
+  const after = await backend.host.run(({ session }) => session.branch.simulator.delivered)
+  expect((after - before) * backend.millisPerRead).toBeGreaterThan(10_000)
+})
+
+test('withdraws a paused command when another session opens', async () => {
+  const backend = new BudgetedBackend()
+  await backend.openLink('kubectl get pods')
+  backend.millisPerRead = 0.5
+  const typed = backend.call('kubectl', { line: ENDLESS_AWK, typed: true })
+  await backend.untilPause(typed)
+  await Promise.all([
+    expect(typed).rejects.toMatchObject({ code: WITHDRAWN }),
+    backend.call('open', { scenario: 'lab' }),
+  ])
+  expect(backend.exceeded).toBeNull()
+})

@@ -1,0 +1,38 @@
+// Lets a backend observe the cost of simulating, and interrupt it even in the middle of a delivery. The simulator,
+// the interpreters and the file system report their work here. The meter is the only module-level state of the
+// simulation. It can't affect a history, because it returns nothing, and an interrupted simulator is discarded.
+
+/** Any method may throw `SimulatorInvariantError`, which no process recovers from. */
+export interface WorkObserver {
+  onDelivery(): void
+  /** @param steps roughly one per microsecond of work */
+  onSteps(steps: number): void
+  /** Reports text that the simulation has created and may keep. */
+  onStore(characters: number): void
+  /** Reports the number of Pods in a cluster that the page can display. */
+  onPodCount(count: number): void
+}
+
+class WorkMeter {
+  /** Null unless `observe` is running. */
+  observer: WorkObserver | null = null
+
+  /** Reports the work of the synchronous function `operation` to `observer`. */
+  observe<T>(observer: WorkObserver | null, operation: () => T): T {
+    const previous = this.observer
+    this.observer = observer
+    try {
+      return operation()
+    } finally {
+      this.observer = previous
+    }
+  }
+}
+
+export const workMeter = new WorkMeter()
+
+/** Counts the steps of an interpreter. */
+export const countSteps = (steps = 1): void => workMeter.observer?.onSteps(steps)
+
+/** Counts a new string in a file, a variable or an output. */
+export const countStored = (characters: number): void => workMeter.observer?.onStore(characters)
