@@ -21,7 +21,7 @@ test('the strip and the test kit agree after a node failure and a scale to zero'
     lab.do(step)
   session.perform({ do: 'stop-requests', service: SERVICE })
   lab.wait(30)
-  const counter = new RequestCounter(branch, stream, { service: SERVICE })
+  const counter = new RequestCounter(branch, stream, { service: SERVICE, perSecond: 3 })
   counter.stoppedAt = branch.commands.at(-1)!.at
   for (let index = 0; index < branch.recording.length; index++) counter.read(branch.recording.event(index)!)
   const { history } = branch.projections.serviceRequests.at(branch.recording.length).services[SERVICE]!
