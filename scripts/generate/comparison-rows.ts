@@ -84,8 +84,8 @@ const ROWS: readonly Row[] = [
   matchRateRow(
     'etcd',
     'observations',
-    'Errors, timing, watches, health endpoints and lost Leases when etcd members are killed, frozen or powered off, or kube-apiserver is killed',
-    'etcd 成员崩溃、挂起、断电或 kube-apiserver 崩溃时的报错、耗时、监听、健康检查端点和租约丢失情况',
+    'Errors, timing, watches, health endpoints and lost Leases when etcd members are stopped, killed, frozen or powered off, kube-apiserver is killed, or a snapshot is restored',
+    'etcd 成员正常停止、崩溃、挂起、断电，kube-apiserver 崩溃，或从快照恢复时的报错、耗时、监听、健康检查端点和租约丢失情况',
   ),
   matchRateRow(
     'node-failures',

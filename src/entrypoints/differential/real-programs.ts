@@ -48,5 +48,5 @@ export const findMissingControlPlanePrograms = (): readonly string[] =>
 export const INSTALL_INSTRUCTIONS = `Programs are taken from the folders in VITRINE_CONTROL_PLANE, and then in PATH. On Debian:
 
   micromamba create -p .cache/control-plane -c conda-forge kubernetes-server=1.34 kubernetes-client=1.34 runc
-  sudo apt-get install etcd-server iptables iproute2 containerd containernetworking-plugins busybox-static
+  sudo apt-get install etcd-server etcd-client iptables iproute2 containerd containernetworking-plugins busybox-static
   export VITRINE_CONTROL_PLANE=.cache/control-plane/bin`

@@ -13,12 +13,20 @@ export interface ClientResponse {
   readonly body: unknown
 }
 
-export interface EtcdSide {
+export interface WatchedChange {
+  readonly type: string
+  readonly object: unknown
+}
+
+export interface ApiSide {
   now(): number
   advanceTo(time: number): Promise<void>
   /** Sends a POST if there is a body, and a GET otherwise. */
   send(path: string, body: object | undefined, onResponse: (response: ClientResponse) => void): void
-  watch(path: string, onEnd: () => void): void
+  watch(path: string, onEnd: () => void, onChange?: (change: WatchedChange) => void): void
+}
+
+export interface EtcdSide extends ApiSide {
   onExit(component: LeaseHolder, listener: () => void): void
   /** Returns one of `MEMBERS`. */
   findLeader(): Promise<string>
@@ -27,7 +35,7 @@ export interface EtcdSide {
   restart(target: string): void
 }
 
-const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
+export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 const READS = [
   ['get', `${CONFIG_MAPS}/existing`],
   ['list', `${CONFIG_MAPS}?resourceVersion=0`],
@@ -73,9 +81,9 @@ function readError({ status, body }: ClientResponse): string | null {
   return String(typeof body === 'object' && body !== null && 'message' in body ? body.message : body)
 }
 
-const buildConfigMap = (name: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
+export const buildConfigMap = (name: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
 
-async function waitForResponses(side: EtcdSide, haveArrived: () => boolean): Promise<void> {
+async function waitForResponses(side: ApiSide, haveArrived: () => boolean): Promise<void> {
   const deadline = side.now() + RESPONSE_TIMEOUT_SECONDS
   while (!haveArrived()) {
     if (side.now() > deadline) throw new Error(`A request got no response in ${RESPONSE_TIMEOUT_SECONDS} s.`)
@@ -83,14 +91,19 @@ async function waitForResponses(side: EtcdSide, haveArrived: () => boolean): Pro
   }
 }
 
-/** Lists the ConfigMaps, or creates one. Rejects if the request fails. */
-async function requestConfigMaps(side: EtcdSide, body?: object): Promise<unknown> {
+export async function request(side: ApiSide, path: string, body?: object): Promise<ClientResponse> {
   const responses: ClientResponse[] = []
-  side.send(CONFIG_MAPS, body, (response) => responses.push(response))
+  side.send(path, body, (response) => responses.push(response))
   await waitForResponses(side, () => responses.length > 0)
-  const [error] = responses.map(readError)
+  return responses[0] as ClientResponse
+}
+
+/** Lists the ConfigMaps, or creates one. Rejects if the request fails. */
+export async function requestConfigMaps(side: ApiSide, body?: object): Promise<unknown> {
+  const response = await request(side, CONFIG_MAPS, body)
+  const error = readError(response)
   if (error !== null) throw new Error(`${CONFIG_MAPS}: ${error}`)
-  return responses[0]?.body
+  return response.body
 }
 
 async function resolveTargets(side: EtcdSide, workflow: EtcdWorkflow): Promise<readonly string[]> {

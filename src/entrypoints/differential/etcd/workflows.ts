@@ -1,6 +1,7 @@
 // The scripted etcd and apiserver failures (workflows) listed in observations.md.
 
-export type Fault = 'kill' | 'freeze' | 'power-loss'
+/** `stop` is SIGTERM. */
+export type Fault = 'stop' | 'kill' | 'freeze' | 'power-loss'
 
 /** Times are in seconds after the fault. */
 export interface EtcdWorkflow {
@@ -28,5 +29,19 @@ export const ETCD_WORKFLOWS: readonly EtcdWorkflow[] = [
   { name: 'leader-power-loss', fault: 'power-loss', targets: ['leader'], endAt: 50 },
   { name: 'follower-killed', fault: 'kill', targets: ['follower'], endAt: 25 },
   { name: 'leader-killed', fault: 'kill', targets: ['leader'], endAt: 25 },
+  { name: 'leader-stopped', fault: 'stop', targets: ['leader'], endAt: 25 },
   { name: 'apiserver-down', fault: 'kill', targets: ['apiserver'], restartAt: 30, endAt: 55 },
 ]
+
+/** A restore without `--bump-revision`, on a control plane with one etcd member. */
+export interface RestoreWorkflow {
+  readonly name: string
+  readonly restartsApiserver: boolean
+}
+
+export const RESTORE_WORKFLOWS: readonly RestoreWorkflow[] = [
+  { name: 'restore', restartsApiserver: true },
+  { name: 'restore-under-running-apiserver', restartsApiserver: false },
+]
+
+export type Workflow = EtcdWorkflow | RestoreWorkflow
