@@ -47,7 +47,8 @@ useView.subscribe((view, previous) => {
     useHasForked.setState(false)
   }
   const hasForked = view.timeline.branches.length > previous.timeline.branches.length
-  if (hasForked && isReplay(view)) useHasForked.setState(true)
+  // A link can open in a replay, and its branches arrive with the same frame.
+  if (hasForked && isReplay(view) && isReplay(previous)) useHasForked.setState(true)
 })
 
 // A read-only replay has no terminal, so typing or asking for one returns to it.
