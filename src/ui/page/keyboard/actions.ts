@@ -145,8 +145,11 @@ function explainSelected(): void {
 
 function handleEscape(): void {
   const { present, isTerminalOpen } = useMode.getState()
+  const view = useView.getState()
+  // A walkthrough that interrupts nothing is the presentation's subject, and stays open after it.
+  const isSubject = present && view.lesson === null && view.practice === null
   if (useSelection.getState().selected !== null) select(null)
-  else if (isReplay(useView.getState())) closeExplanation()
+  else if (isReplay(view) && !isSubject) closeExplanation()
   else if (isTerminalOpen && isFollowingLesson()) closeTerminal()
   else if (present && isOffScript()) returnToLesson()
   else if (present) setPresent(false)
