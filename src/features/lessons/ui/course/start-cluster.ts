@@ -57,6 +57,24 @@ export function returnToQuestions(): void {
   request('explain', null)
 }
 
+let enteredLines = Promise.resolve()
+
+/** Runs a typed line once the earlier lines and any other pending action have been performed. */
+export function enterLine(line: string): void {
+  enteredLines = enteredLines.then(waitForPendingAction).then(() => ask(line, 'line'))
+}
+
+function waitForPendingAction(): Promise<void> {
+  return new Promise((resolve) => {
+    if (usePendingAction.getState().action === null) return resolve()
+    const unsubscribe = usePendingAction.subscribe(({ action }) => {
+      if (action !== null) return
+      unsubscribe()
+      resolve()
+    })
+  })
+}
+
 /** Runs a command. If it reaches the API, the backend plays its walkthrough. */
 export async function ask(line: string, action: 'question' | 'line'): Promise<void> {
   if (usePendingAction.getState().action !== null) return

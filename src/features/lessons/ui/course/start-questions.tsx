@@ -14,7 +14,7 @@ import { Icon } from '../../../../ui/views/architecture/walkthrough/icon.tsx'
 import { keepFocus } from '../../../../ui/views/architecture/walkthrough/keep-focus.ts'
 import type { Question } from './questions.ts'
 import { listQuestions } from './questions.ts'
-import { ask, resetCluster, usePendingAction, useTypedCommand } from './start-cluster.ts'
+import { ask, enterLine, resetCluster, usePendingAction, useTypedCommand } from './start-cluster.ts'
 
 const TypedOutput = lazy(async () => ({ default: (await import('./typed-output.tsx')).TypedOutput }))
 
@@ -72,8 +72,8 @@ export function CommandLine() {
   const isPending = usePendingAction(({ action }) => action === 'line')
   const submit = (event: FormEvent): void => {
     event.preventDefault()
-    if (draft.trim() === '' || isPending) return
-    void ask(draft.trim(), 'line')
+    if (draft.trim() === '') return
+    enterLine(draft.trim())
     setDraft('')
   }
   return (
