@@ -36,7 +36,7 @@ import type {
   ScenarioProgress,
   TablePatch,
 } from '../../session/protocol/frame.ts'
-import type { ScenarioView } from '../../session/protocol/scenario.ts'
+import type { Provenance, ScenarioView } from '../../session/protocol/scenario.ts'
 import type { FleetFocus, LessonView, ViewStates } from '../../session/protocol/views.ts'
 import type { ApplicationReader } from '../../session/readers/application/index.ts'
 import type { checksAt as Checks } from '../../session/readers/frames/checks-at.ts'
@@ -104,6 +104,7 @@ export class FrameBuilder {
   failure: FailureView | null = null
   /** Whether frames include messages classified as noise. */
   includeNoise = false
+  provenance: Provenance = {}
 
   constructor(session: Session, player: Player, lesson: Lesson, practice: Practice | null = null) {
     this.practice = practice
@@ -181,7 +182,12 @@ export class FrameBuilder {
       ),
       ...this.ifChanged('failingServices', () => listFailingServices(traffic.services, listPods)),
       ...this.ifChanged('transition', () => detectTransition(diagram, traffic, clock.now, this.fleet)),
-      ...(reset ? { scenario: buildScenarioView(session), resourceByKind: mapKindsToResources() } : {}),
+      ...(reset
+        ? {
+            scenario: { ...buildScenarioView(session), ...this.provenance },
+            resourceByKind: mapKindsToResources(),
+          }
+        : {}),
       ...this.ifChanged('watchStates', () => watchStates),
       ...this.ifChanged('operators', () => readOperatorStatuses(clients, watchStates, getCustomResources)),
       ...this.ifChanged('timeline', () => buildTimelineView(session, player)),

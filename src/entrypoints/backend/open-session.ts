@@ -7,6 +7,7 @@ import { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { LessonSession } from '../../features/lessons/model/replay-lesson.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import type { AttachedHistory } from '../../session/attached/attached-history.ts'
+import type { StampedCommand } from '../../session/commands/commands.ts'
 import { catchUp } from '../../session/playback/catch-up.ts'
 import { getInitialClockMode } from '../../session/playback/player.ts'
 import type { CallResult, FolderFiles, OpenOptions } from '../../session/protocol/calls.ts'
@@ -30,6 +31,8 @@ export interface OpenedSession {
   readonly rawOptions: LinkOpenOptions
   /** Null if no exercise is open. */
   readonly practice: Practice | null
+  /** The commands that a link or a file has replayed. Null for a new session and for the user's saved work. */
+  readonly sharedCommands: readonly StampedCommand[] | null
 }
 
 interface OpenResult extends OpenedSession {
@@ -106,13 +109,14 @@ export function openScenario(
     onOpenProgress: onOpening,
   }
   const bootedSession = isStartCluster(options) ? startCluster : undefined
+  const isOwn = shared === null || options.isOwn === true
   const startSession = (): LessonSession => {
     const session = bootedSession ?? bootSession(sessionOptions, world, bootTime)
     if (savedBranches !== null) session.beginRestore(savedBranches)
     return { session, lesson: new Lesson(session) }
   }
   const { session, lesson, ...replayResult } =
-    shared === null ? startSession() : getModule('replay').restoreSharedSession(startSession, shared)
+    shared === null ? startSession() : getModule('replay').restoreSharedSession(startSession, shared, isOwn)
   if (savedBranches !== null) session.finishRestore(savedBranches)
   if (options.position !== undefined) seekToInitialPosition(options.position, session, lesson)
   if (attached !== null) catchUp(session, attached, onOpening)
@@ -125,6 +129,7 @@ export function openScenario(
     lesson,
     rawOptions,
     practice: null,
+    sharedCommands: isOwn ? null : session.actions,
     mode,
     autoplay,
     replayResult,
@@ -137,7 +142,7 @@ export function openScenario(
  */
 export function openExercise(
   { world, onOpening }: OpenContext,
-  { shared, seed, position, timelines }: OpenOptions,
+  { shared, seed, position, timelines, isOwn = shared === undefined }: OpenOptions,
   files: FolderFiles,
 ): OpenResult {
   const exercises = getModule('exercises')
@@ -161,6 +166,8 @@ export function openExercise(
     lesson,
     rawOptions: {},
     practice,
+    // The scripts are the exercise's own, because a record has none.
+    sharedCommands: isOwn ? null : session.actions.filter(({ command }) => command.do !== 'script'),
     mode: 'real',
     autoplay: exerciseRecord === null,
     replayResult,

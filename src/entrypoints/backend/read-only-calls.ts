@@ -30,6 +30,7 @@ const READ_ONLY_CALLS: ReadonlySet<string> = new Set<CallName>([
   'shareWalkthrough',
   'walkthroughStep',
   'scenarioSource',
+  'sharedCommands',
   'export',
   'recordLesson',
   'recordSteps',

@@ -34,6 +34,7 @@ import type { OpenedSession } from './open-session.ts'
 import { createStartCluster, loadScenariosToOpen, openExercise, openScenario } from './open-session.ts'
 import { PlaybackControls } from './playback-controls.ts'
 import { saveFields, saveSession } from './savepoint.ts'
+import { describeSharedCommands } from './shared-commands.ts'
 import { Snapshotter } from './snapshots.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
@@ -106,7 +107,7 @@ export class SessionBackend {
     back: () => this.runLessonAction((lesson) => lesson.back()),
     submitAttempt: (action, animatesFailedAttempt) =>
       this.withLesson((lesson) => lesson.submitAttempt(action, animatesFailedAttempt)),
-    challenge: (id) => this.runLessonAction((lesson) => lesson.startChallenge(id)),
+    challenge: (id) => this.startChallenge(id),
     goToStep: (number) => this.runLessonAction((lesson) => lesson.goTo(number)),
     varyStep: (value) => this.runAndReturnNull(() => this.controls.varyStep(value)),
     play: (options) => this.runAndReturnNull(() => this.controls.play(options)),
@@ -215,6 +216,7 @@ export class SessionBackend {
           shareSession({ ...this.active, rawOptions: { ...this.active.rawOptions, walkthrough } }),
       ),
     walkthroughStep: () => getModule('walkthroughLinks').findStepNumber(this.controls.player),
+    sharedCommands: () => describeSharedCommands(this.active.sharedCommands ?? []),
     scenarioSource: () => this.active.rawOptions.file ?? null,
     export: (format) => exportSession(this.active, format),
     recordLesson: () => getModule('authoring').recordLesson(this.active.session, lazyCode),
@@ -435,6 +437,15 @@ export class SessionBackend {
     return this.manualTarget
   }
 
+  /** A link can forge even the lesson's own commands, so the reader's attempt starts from the built-in lesson. */
+  private startChallenge(id: string): null {
+    const { session, sharedCommands, rawOptions } = this.active
+    const { name, challenges } = session.scenario
+    const isBuiltIn = rawOptions.file === undefined && challenges.some((challenge) => challenge.id === id)
+    if (sharedCommands !== null && isBuiltIn) this.open({ scenario: name })
+    return this.runLessonAction((lesson) => lesson.startChallenge(id))
+  }
+
   private runLessonAction(action: (lesson: Lesson) => void): null {
     return this.runAndReturnNull(() => this.withLesson(action))
   }
@@ -491,6 +502,11 @@ export class SessionBackend {
       player,
       controls: new PlaybackControls(openedSession, player),
       frameBuilder: new FrameBuilder(session, player, lesson, practice),
+    }
+    const { rawOptions, sharedCommands } = openedSession
+    this.current.frameBuilder.provenance = {
+      ...(rawOptions.file !== undefined && options.isBuiltIn !== true && { isCustom: true }),
+      ...(sharedCommands !== null && { isShared: true, sharedCommandCount: sharedCommands.length }),
     }
     this.snapshots.beginSession()
     const view = buildScenarioView(session)

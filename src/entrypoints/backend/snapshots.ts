@@ -94,7 +94,8 @@ export class Snapshotter {
     this.last = { key, end, nextDueMillis: nowMillis + interval }
     const timelines = this.getTimelines(openedSession)
     const lostFiles = this.lostFiles.splice(0)
-    return { kind, text, timelines, lostFiles, sessionNumber: this.sessionCount, revision, isPlaying }
+    const isOwn = openedSession.sharedCommands === null
+    return { kind, text, timelines, lostFiles, sessionNumber: this.sessionCount, revision, isPlaying, isOwn }
   }
 
   /** The other timelines change far less often than the open one, so their text is reused. */
@@ -110,6 +111,6 @@ export class Snapshotter {
     if (practice !== null) return getModule('exercises').encodeRecordWithinLimits(practice.recordUntil(end))
     if (end - session.bootedAt > LIMITS.historyMicros) return null
     // The final brace closes the JSON object that the prefix opens.
-    return `${HISTORY_FILE_PREFIX}${serializeSession(session, lesson.getPosition(), rawOptions, end)}}`
+    return `${HISTORY_FILE_PREFIX}${serializeSession(session, lesson.getSavedPosition(), rawOptions, end)}}`
   }
 }

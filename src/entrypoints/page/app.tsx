@@ -8,7 +8,9 @@ import './short-window.css'
 import { lazy, Suspense, useDeferredValue, useEffect } from 'react'
 import { LessonEnd, StepEvidenceView, TaskColumn } from '../../features/lessons/ui/lesson/lazy-components.ts'
 import { useStopAutoplayAtEnd } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
+import { isExamTask } from '../../features/practice/ui/exercise/exam-mode.ts'
 import { useIsPostmortemVisible } from '../../features/practice/ui/incident/incident-screen.ts'
+import { useIsCustomContent } from '../../ui/course/learning-path/content-source.ts'
 import { ErrorBoundary } from '../../ui/design/error-boundary.tsx'
 import { loadable } from '../../ui/design/loadable.tsx'
 import { useTexts, useTranslate } from '../../ui/i18n/use-texts.ts'
@@ -160,7 +162,9 @@ function Page() {
   // the user opens the terminal.
   const isExploring = isOffScript && (isChallenge || activeView !== 'architecture')
   // The steps of a custom lesson are commands, so they are shown even when the page is embedded.
-  const isCustomLesson = useView(({ scenario }) => scenario?.hasSteps === true)
+  const hasCommandSteps = useView(({ scenario }) => scenario?.hasSteps === true)
+  // An exam reopens the student's own record, so its tasks don't say that they replay one.
+  const isCustom = useIsCustomContent()
   const barMode = useCommandBarMode()
   const hasDock =
     !embed &&
@@ -173,7 +177,7 @@ function Page() {
   const reservesSpace = useIsHandsOnEnabled() && hasHandsOnSteps && !hasDock && activeView !== 'sequence'
   const hidesMainView = dropScreen || (isPracticing && !showsExerciseDiagram && !isPostmortemVisible)
   const hidesLastCommand =
-    (embed && !isCustomLesson) || isPracticing || hasDock || barMode !== null || isWalkthroughLayout
+    (embed && !hasCommandSteps) || isPracticing || hasDock || barMode !== null || isWalkthroughLayout
   const followsLesson = hasLesson && !isReadOnly && !hasDock && !hasTimeline && !embed && draft === null
   const showsStep = followsLesson && isAtStep && !hasSelection
   const practiceLayout = showsExerciseDiagram ? 'map' : 'terminal'
@@ -210,7 +214,7 @@ function Page() {
         {texts.skipToDiagram}
       </a>
       {embed ? null : <Header />}
-      <Notices />
+      <Notices showsSource={!isExamTask || isCustom} />
       <SimulationFailureBanner />
       <Suspense fallback={null}>{dropScreen ? <UserFilesScreen /> : null}</Suspense>
       <main

@@ -32,7 +32,7 @@ import type {
   StepSize,
 } from './page-api.ts'
 import type { Problem } from './problem-view.ts'
-import type { ReplayReport } from './replay-report.ts'
+import type { ReplayReport, SharedCommand } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 import type { SequenceView } from './sequence-view.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -126,6 +126,10 @@ export interface OpenOptions {
   readonly history?: string
   /** The other timelines of the session in `history` or `shared`. See `Snapshot`. */
   readonly timelines?: string | undefined
+  /** True if the user has made the session in `history` or `shared`. By default it counts as somebody else's. */
+  readonly isOwn?: boolean
+  /** True if the page has derived `file` from a built-in scenario. By default it counts as custom. */
+  readonly isBuiltIn?: boolean
   /** A custom scenario file, in YAML. */
   readonly file?: string
   /** The files of an exercise, by relative path. Requires `scenario` to be `exercise`. */
@@ -334,6 +338,8 @@ export interface Calls {
   walkthroughStep(): number | null
   /** Returns the contents of the custom scenario file, or null for a built-in scenario. */
   scenarioSource(): string | null
+  /** The commands that the session has replayed from a link or a file. */
+  sharedCommands(): readonly SharedCommand[]
   /**
    * Exports the session. `scenario` produces a lesson from the user's actions, and `test` a Playwright test.
    * `history` has the same data as a shared link, without its size limits.

@@ -303,4 +303,6 @@ export interface LessonPosition {
   readonly left: number | null
   /** The ID of the current challenge. */
   readonly challenge: string | null
+  /** True if the learner's commands are attempts at a hands-on step. Only saved work has this. */
+  readonly handsOn?: true
 }

@@ -10,3 +10,11 @@ export interface ReplayReport {
   /** The labels of the commands that couldn't be run, in order. */
   readonly skipped: readonly LocalizedText[]
 }
+
+/** A command that a link or a file has replayed. */
+export interface SharedCommand {
+  /** The whole command line, or a description of the action. */
+  readonly text: LocalizedText
+  /** The names of the files that it brought along, each as a code span. */
+  readonly files: readonly string[]
+}

@@ -49,7 +49,16 @@ export interface ScenarioSummary {
   readonly about: LocalizedText
 }
 
-export interface ScenarioView extends ScenarioSummary {
+/** How the session arrived. Nothing in a link or a file can set these. */
+export interface Provenance {
+  /** True if the scenario's text came from a link or a file. */
+  readonly isCustom?: true
+  /** True if the session replays a link or a file, as opposed to the user's saved work. */
+  readonly isShared?: true
+  readonly sharedCommandCount?: number
+}
+
+export interface ScenarioView extends ScenarioSummary, Provenance {
   readonly seed: number
   readonly topology: MachineOptions & {
     readonly controlPlanes: number

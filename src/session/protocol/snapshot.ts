@@ -31,4 +31,6 @@ export interface Snapshot {
   /** Changes with the session, its branch and its commands, but not with time. */
   readonly revision: string
   readonly isPlaying: boolean
+  /** The value to pass to `open` as `isOwn`. */
+  readonly isOwn: boolean
 }

@@ -96,6 +96,7 @@ const sharedSession = z.strictObject({
       away: z.boolean(),
       left: z.nullable(intInRange(0, LIMITS.historyMicros)),
       challenge: z.nullable(boundedString(64)),
+      handsOn: z.optional(z.literal(true)),
     }),
   ),
   file: z.optional(boundedString(LIMITS.file)),

@@ -11,12 +11,17 @@ const CODE_SPAN_PATTERN = /`([^`]+)`/
 const renderCode = (text: string): ReactNode => <Code text={text} />
 const renderText = (text: string): ReactNode => <WholeWords>{text}</WholeWords>
 
-export const Sentence = ({ text }: { readonly text: string }): ReactNode =>
+const renderParts = (text: string, renderProse: (text: string) => ReactNode): ReactNode =>
   renderStaticChildren(
     text
       .split(CODE_SPAN_PATTERN)
-      .map((part, index) => (index % 2 === 1 ? renderCode(part) : renderText(part))),
+      .map((part, index) => (index % 2 === 1 ? renderCode(part) : part !== '' && renderProse(part))),
   )
+
+export const Sentence = ({ text }: { readonly text: string }): ReactNode => renderParts(text, renderText)
+
+/** Like `Sentence`, but leaves line breaks to the browser. */
+export const TextWithCode = ({ text }: { readonly text: string }): ReactNode => renderParts(text, String)
 
 /** Removes the backticks for plain text, such as the name of a button. */
 export const stripBackticks = (text: string): string => text.replaceAll('`', '')

@@ -91,7 +91,7 @@ export function call<Name extends CallName>(
 export async function exportSession(): Promise<OpenOptions> {
   const { snapshot } = useSnapshot.getState()
   const history = snapshot?.text ?? (await call('export', 'history'))
-  return { scenario: 'file', history, timelines: snapshot?.timelines }
+  return { scenario: 'file', history, timelines: snapshot?.timelines, isOwn: snapshot?.isOwn === true }
 }
 
 function flushDeferredCalls(): void {

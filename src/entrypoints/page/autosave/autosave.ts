@@ -81,9 +81,9 @@ function takeSavedSession(): SavedSession | null {
 }
 
 /** If the worker rejects the other timelines, opens the current one alone and says so. */
-async function openSavedSession({ text, timelines }: SavedSession, exercise: OpenOptions['exercise']) {
+async function openSavedSession({ text, timelines, isOwn }: SavedSession, exercise: OpenOptions['exercise']) {
   const content = exercise === undefined ? { history: text } : { exercise, shared: text }
-  const openOptions: OpenOptions = { ...getRule().reopensWith, ...content }
+  const openOptions: OpenOptions = { ...getRule().reopensWith, ...content, isOwn }
   try {
     return await call('open', { ...openOptions, timelines })
   } catch (error) {
@@ -163,6 +163,7 @@ const toSavedSession = (snapshot: Snapshot, text: string, isUnchanged: boolean):
   initialFragment,
   query: window.location.search,
   isUnchanged,
+  isOwn: snapshot.isOwn,
   files: useFiles.getState().userFiles,
   lostFiles: useLostFiles.getState().files,
   hadSourceFiles: getUserApplication() !== null,

@@ -28,6 +28,8 @@ export interface SavedSession {
   readonly query: string
   /** True if the learner hasn't changed the session since it was opened from a link or a file. */
   readonly isUnchanged: boolean
+  /** False if the session began with the commands of a link or a file. */
+  readonly isOwn: boolean
   /** The files of the YAML editor. */
   readonly files: Readonly<Record<string, string>>
   /** The files that the page offers to restore. */
@@ -73,6 +75,7 @@ export function parseSession(value: unknown): SavedSession | null {
     initialFragment,
     query,
     isUnchanged,
+    isOwn,
     files,
     lostFiles,
     hadSourceFiles,
@@ -89,6 +92,8 @@ export function parseSession(value: unknown): SavedSession | null {
     initialFragment,
     query: isString(query) ? query : window.location.search,
     isUnchanged: isUnchanged === true,
+    // Version 0.8.0 and earlier didn't store this.
+    isOwn: typeof isOwn === 'boolean' ? isOwn : initialFragment === '',
     files: { ...files },
     lostFiles: Array.isArray(lostFiles) ? lostFiles.filter(isLostFile) : [],
     hadSourceFiles: hadSourceFiles === true,

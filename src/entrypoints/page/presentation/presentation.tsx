@@ -41,7 +41,7 @@ export function Presentation({ children }: { readonly children: ReactNode }) {
       <DetailsOverlay />
       <TerminalOverlay />
       <div className="slide-notices" data-slide-text>
-        <Notices />
+        <Notices showsSource={false} />
         <SimulationFailureBanner />
       </div>
     </main>

@@ -144,7 +144,9 @@ export async function openMoment(
     if (useExperiment.getState().lessonUrl !== null) lessonHistory ??= await exportSession()
     if (navigationId !== latestNavigationId) return
     resetPanels()
-    await call('open', { scenario: 'file', file, position: { at: startMicros + at * 1_000_000 } })
+    const { origin } = useExperiment.getState()
+    const isBuiltIn = origin !== null && 'scenario' in origin
+    await call('open', { scenario: 'file', file, isBuiltIn, position: { at: startMicros + at * 1_000_000 } })
     if (navigationId !== latestNavigationId) return
     const { momentView } = runs.experiment
     if (momentView === 'etcd-log') openEtcdLog()

@@ -315,6 +315,24 @@ export class Lesson {
     }
   }
 
+  /** Like `getPosition`, but lets the learner's saved work return into a hands-on step. */
+  getSavedPosition(): LessonPosition | null {
+    const position = this.getPosition()
+    const isAttempting = this.handsOn?.isStarted === true && !this.isOffScript
+    return position !== null && isAttempting ? { ...position, handsOn: true } : position
+  }
+
+  /** Repeats the learner's attempts at the hands-on step after `step`. Returns false if there is none. */
+  resumeHandsOnStep(step: number, attempts: readonly HandsOnAction[]): boolean {
+    this.goTo(step)
+    // The learner has passed the questions before the hands-on step.
+    while (this.phase !== 'end' && !this.willStartNextStep()) this.next()
+    const handsOn = this.getPendingHandsOnStep()
+    for (const attempt of attempts) handsOn?.attempt(attempt)
+    this.cachedView = null
+    return handsOn !== null
+  }
+
   /** True if no event matched one of the current step's milestones. */
   get hasUnreachedMilestone(): boolean {
     return this.timing.failure !== null && this.timing.chapterStartedAt === null

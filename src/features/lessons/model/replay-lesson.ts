@@ -1,6 +1,8 @@
 // Restores a session from a share link, including the learner's position in the lesson.
+
 import type { StampedCommand } from '../../../session/commands/commands.ts'
 import { CommandError } from '../../../session/input/command-error.ts'
+import type { HandsOnAction } from '../../../session/protocol/hands-on-view.ts'
 import type { LessonPosition } from '../../../session/protocol/lesson-view.ts'
 import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
 import type { Session } from '../../../session/session.ts'
@@ -19,10 +21,12 @@ export interface LessonSession {
  * Replays a shared link and reports whether the history still matches.
  * @param startSession starts the link's scenario. It is called a second time if the recorded lesson commands
  * no longer apply.
+ * @param isOwn true for the learner's saved work. Anybody else's commands are never attempts at a hands-on step.
  */
 export function restoreSharedSession(
   startSession: () => LessonSession,
   shared: SharedSession,
+  isOwn: boolean,
 ): LessonSession & { readonly replay: ReplayReport } {
   const firstAttempt = startSession()
   const link = shiftLinkTimes(shared, firstAttempt.session.bootedAt)
@@ -35,7 +39,7 @@ export function restoreSharedSession(
   // A lesson that hasn't been started has no history that could diverge.
   if (cursor === firstAttempt.session.bootedAt && commands.length === 0)
     return { ...firstAttempt, replay: { history: 'same', skipped: [] } }
-  const log = replayRecordedLesson(firstAttempt, link, position)
+  const log = replayRecordedLesson(firstAttempt, link, position, isOwn)
   if (log !== null) return { ...firstAttempt, replay: log.report(digest, cursor) }
   const secondAttempt = startSession()
   return {
@@ -52,6 +56,7 @@ function replayRecordedLesson(
   { session, lesson }: LessonSession,
   { commands, cursor }: SharedSession,
   position: LessonPosition,
+  isOwn: boolean,
 ): ReplayLog | null {
   const { left: branchedAt, away: isOffScript } = position
   // The learner's first command has the same timestamp as the branch point, so `scripted` breaks the tie.
@@ -59,15 +64,26 @@ function replayRecordedLesson(
     branchedAt === null || at < branchedAt || (at === branchedAt && scripted)
   const log = replay(session, commands.filter(isLessonCommand), branchedAt ?? cursor)
   if (log.hasDiverged) return null
+  const userCommands = commands.filter((command) => !isLessonCommand(command))
+  const resumesAttempts = isOwn && position.handsOn === true
   try {
+    if (resumesAttempts && lesson.resumeHandsOnStep(position.beat, userCommands.flatMap(toAttempt)))
+      return log
     lesson.restorePosition(position)
   } catch (error) {
     if (error instanceof CommandError) return null
     throw error
   }
   if (lesson.hasUnreachedMilestone) return null
-  const userCommands = commands.filter((command) => !isLessonCommand(command))
   return isOffScript ? replay(session, userCommands, cursor, log) : log
+}
+
+function toAttempt({ command }: StampedCommand): readonly HandsOnAction[] {
+  if (command.do === 'fault') return [{ fault: command.spec }]
+  if (command.do === 'heal') return [{ heal: command.id }]
+  if (command.do !== 'kubectl') return []
+  const { line, files } = command
+  return [Object.keys(files).length === 0 ? { line } : { line, files }]
 }
 
 /**

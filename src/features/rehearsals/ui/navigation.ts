@@ -213,7 +213,11 @@ export async function openReplay(moment: ReplayPoint, label: string): Promise<vo
     userCluster.history ??= await exportSession()
     if (!isCurrent()) return
     resetWorkspace({ wantsLabTools: true, view: 'application' })
-    const { replay } = await call('open', { scenario: 'file', history: session.run.serializeHistory(moment) })
+    const { replay } = await call('open', {
+      scenario: 'file',
+      history: session.run.serializeHistory(moment),
+      isOwn: useView.getState().scenario?.isShared !== true,
+    })
     if (!isCurrent()) return
     pushBrowserHistoryEntry('rehearsal')
     useReport.setState({ activeReplay: { label, isOpen: true } })

@@ -5,6 +5,7 @@ import { useMode } from '../../store/mode.ts'
 import { getRoute } from '../../store/route.ts'
 import { useView } from '../../store/view.ts'
 import { findNextActivity } from './activity.ts'
+import { getExercisePath, useIsCustomContent } from './content-source.ts'
 import type { PathPart, PathStop } from './path.ts'
 import { BUILT_IN_EXERCISES, findIncidentStop, findLessonStop, findStop, PARTS, partOf } from './path.ts'
 import { useProgress } from './progress-store.ts'
@@ -14,8 +15,7 @@ export function findStopOfRoute(): PathStop | undefined {
   if (route.page === 'incident') return findIncidentStop(route)
   if (route.page === 'lesson') return findLessonStop(route.options.scenario)
   if (route.page === 'experiment' && 'scenario' in route.source) return findLessonStop(route.source.scenario)
-  if (route.page !== 'exercise') return undefined
-  const path = route.exercises === null ? route.exercise : `${route.exercises}/${route.exercise}`
+  const path = getExercisePath(route)
   const prefix = `${BUILT_IN_EXERCISES}/`
   return path?.startsWith(prefix) ? findStop(path.slice(prefix.length)) : undefined
 }
@@ -24,23 +24,25 @@ export function findStopOfRoute(): PathStop | undefined {
 export function useVisibleStop(): PathStop | undefined {
   const isExperimentOrReview = useMode(({ experiment, review }) => experiment || review)
   const shouldUseUrl = useView(({ scenario, practice }) => scenario === null || practice !== null)
-  // A file or a share link may have replaced the lesson specified in the URL. `hasSteps` marks a custom
-  // lesson in the lesson editor's format.
-  const lesson = useView(({ scenario, lesson }) =>
-    lesson === null || scenario?.hasSteps === true ? null : scenario?.name,
-  )
+  // A share link may have replaced the lesson specified in the URL.
+  const lesson = useView(({ scenario, lesson }) => (lesson === null ? null : scenario?.name))
+  if (useIsCustomContent()) return undefined
   const urlStop = findStopOfRoute()
   if (urlStop !== undefined && (urlStop.kind !== 'lesson' || isExperimentOrReview || shouldUseUrl))
     return urlStop
   return findLessonStop(lesson)
 }
 
-/** True for a lesson that isn't part of the course, such as a teacher's. The page then leaves out the learning path. */
-export function useIsCustomLesson(): boolean {
-  return useView(({ scenario, lesson }) => {
-    if (scenario === null) return getRoute().page === 'file'
-    return lesson !== null && (scenario.hasSteps === true || findLessonStop(scenario.name) === undefined)
-  })
+/** True if the page leaves out the learning path: for custom content, and for a built-in lesson that is no stop. */
+export function useIsOutsideCourse(): boolean {
+  const isCustom = useIsCustomContent()
+  const isOtherLesson = useView(({ scenario, lesson }) =>
+    // Until a link has opened, its content is unknown.
+    scenario === null
+      ? getRoute().page === 'session'
+      : lesson !== null && findLessonStop(scenario.name) === undefined,
+  )
+  return isCustom || isOtherLesson
 }
 
 /** True in presentation and embed modes, where progress is neither recorded nor used. */

@@ -15,9 +15,9 @@ import {
   withSolvedChallenge,
 } from './progress.ts'
 
-/** A transition between two states of a lesson. */
+/** A transition between two states of a built-in lesson. */
 export interface LessonChange {
-  readonly scenario: Pick<ScenarioView, 'name' | 'hasSteps' | 'steps'> & {
+  readonly scenario: Pick<ScenarioView, 'name' | 'steps'> & {
     readonly chapters: readonly { readonly questions: readonly QuestionText[] }[]
   }
   readonly lesson: LessonView
@@ -32,8 +32,7 @@ export interface LessonChange {
 
 export function withLessonChange(progress: Progress, change: LessonChange): Progress {
   const { scenario, lesson } = change
-  // `hasSteps` marks a custom lesson in the lesson editor's format, which is never a stop.
-  const stop = scenario.hasSteps === true ? undefined : findLessonStop(scenario.name)
+  const stop = findLessonStop(scenario.name)
   const afterChallenge = withCompletedChallenge(progress, stop, change)
   if (stop === undefined) return afterChallenge
   const afterVisit = withLastStop(afterChallenge, stop)
@@ -47,7 +46,7 @@ export function withLessonChange(progress: Progress, change: LessonChange): Prog
 const isRequiredChallenge = (challengeId: string): boolean =>
   STOPS.some((stop) => stop.kind === 'lesson' && getGoalId(stop) === challengeId)
 
-/** A custom lesson may reuse the ID of a required challenge, but completing it must not solve that stop. */
+/** Only a stop's own lesson can solve it, even if another has a challenge with the same ID. */
 function withCompletedChallenge(
   progress: Progress,
   stop: LessonStop | undefined,

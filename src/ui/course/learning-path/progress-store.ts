@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import { useMode } from '../../store/mode.ts'
 import { readStored, writeStored } from '../../store/storage.ts'
+import { isOwnWork } from './content-source.ts'
 import { mergeLegacyStores, parseProgress } from './parse-progress.ts'
 import type { PathStop } from './path.ts'
 import type { Progress, StopState } from './progress.ts'
@@ -41,10 +42,10 @@ export function syncProgress(): Progress {
 // A page restored from the back/forward cache has missed `storage` events, so sync on `pageshow` too.
 for (const event of ['storage', 'pageshow']) globalThis.addEventListener?.(event, syncProgress)
 
-/** Applies and persists an update. Does nothing in presentation and embed modes. */
+/** Applies and persists an update. Does nothing in presentation and embed modes, or for content from a link or a file. */
 export function updateProgress(update: (progress: Progress) => Progress): void {
   const { present, embed } = useMode.getState()
-  if (present || embed) return
+  if (present || embed || !isOwnWork()) return
   const before = syncProgress()
   const progress = update(before)
   if (progress === before) return

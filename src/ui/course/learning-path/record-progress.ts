@@ -2,11 +2,13 @@
 // learning path.
 
 import { useMode } from '../../store/mode.ts'
+import { create } from 'zustand'
+import { getRoute, isPracticeRoute } from '../../store/route.ts'
 import { useView } from '../../store/view.ts'
 import { findStopOfRoute } from './current-stop.ts'
 import { withLessonChange } from './lesson-progress.ts'
 import { withLastStop } from './progress.ts'
-import { updateProgress } from './progress-store.ts'
+import { updateProgress, useProgress } from './progress-store.ts'
 
 /** The IDs of the challenges and hands-on steps whose solutions have been revealed since the page loaded. */
 const revealedIds = new Set<string>()
@@ -20,14 +22,30 @@ export const markSolutionRevealed = (id: string): void => {
   revealedIds.add(id)
 }
 
+/** The challenges of a custom lesson that have been solved since the page loaded. They are never stored. */
+const useCustomSolved = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }))
+
+/** The IDs of the solved challenges, as the open lesson uses them. */
+export function useSolvedChallenges(): readonly string[] {
+  const won = useProgress((progress) => progress.won)
+  const { ids } = useCustomSolved()
+  return useView(({ scenario }) => scenario?.isCustom) ? ids : won
+}
+
 export function recordProgress(): void {
   const stop = findStopOfRoute()
-  if (stop !== undefined && stop.kind !== 'lesson') updateProgress((progress) => withLastStop(progress, stop))
+  const route = getRoute()
+  if (stop !== undefined && isPracticeRoute(route) && route.options.shared === undefined)
+    updateProgress((progress) => withLastStop(progress, stop))
   useView.subscribe(({ lesson, scenario }, previousView) => {
     if (lesson === null || scenario === null) return
     // A review opens earlier lessons only to show their diagrams, which doesn't count as progress.
     if (useMode.getState().review && scenario.name !== stop?.id) return
     if (previousView.lesson === lesson && previousView.scenario === scenario) return
+    const { ids: solvedIds } = useCustomSolved.getState()
+    const { challenge } = lesson
+    if (scenario.isCustom && challenge?.outcome === 'reached' && !solvedIds.includes(challenge.id))
+      useCustomSolved.setState({ ids: [...solvedIds, challenge.id] })
     const before = previousView.scenario?.name === scenario.name ? previousView.lesson : null
     // A hands-on step has the ID of its milestone.
     const ids =

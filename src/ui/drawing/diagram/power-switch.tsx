@@ -3,7 +3,7 @@
 
 import './power-switch.css'
 import { create } from 'zustand'
-import { useIsCustomLesson } from '../../course/learning-path/current-stop.ts'
+import { useIsOutsideCourse } from '../../course/learning-path/current-stop.ts'
 import { classNames } from '../../design/class-names.ts'
 import { Switch } from '../../design/controls/switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
@@ -57,8 +57,8 @@ export function useHasSwitches(): boolean {
   const isOffScript = useView(({ lesson }) => lesson?.isOffScript === true)
   const isEditingDraft = useMode(({ draft }) => draft !== null)
   const isPowerSwitchStep = useHandsOnStep()?.form === 'switch'
-  const isCustomLesson = useIsCustomLesson()
-  return useShowsLabTools() || isCustomLesson || isOffScript || isEditingDraft || isPowerSwitchStep
+  const isOutsideCourse = useIsOutsideCourse()
+  return useShowsLabTools() || isOutsideCourse || isOffScript || isEditingDraft || isPowerSwitchStep
 }
 
 export const powerAnchor = (host: string): string => `power ${host}`

@@ -4,7 +4,7 @@
 import './header.css'
 import type { ReactNode } from 'react'
 import { useState } from 'react'
-import { useIsCustomLesson, usePathPosition } from '../../course/learning-path/current-stop.ts'
+import { useIsOutsideCourse, usePathPosition } from '../../course/learning-path/current-stop.ts'
 import { Button, ButtonLink } from '../../design/controls/button.tsx'
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { closeDialog, useMode } from '../../store/mode.ts'
@@ -77,7 +77,7 @@ export function PageHeader({ children, sections = [], showLab, isStartPage = fal
   const activeDialog = useMode(({ dialog }) => dialog)
   // Presentation mode hides the header and has its own menu.
   const isPresenting = useMode(({ present }) => present)
-  const isCustomLesson = useIsCustomLesson()
+  const isOutsideCourse = useIsOutsideCourse()
   const [partButton, setPartButton] = useState<HTMLElement | null>(null)
   const [menuButton, setMenuButton] = useState<HTMLElement | null>(null)
   const languageEntries = useLanguageEntries()
@@ -110,7 +110,7 @@ export function PageHeader({ children, sections = [], showLab, isStartPage = fal
           <a className="header-name" href={getLessonUrl(null)}>
             {texts.name}
           </a>
-          {isCustomLesson ? null : (
+          {isOutsideCourse ? null : (
             <Button ref={setPartButton} variant="muted" className="header-part" {...getTriggerProps('path')}>
               <PartLabel />
               <Icon name="down" />

@@ -12,6 +12,7 @@ import type { MenuSection } from '../header/menu-entry.ts'
 import { HeaderMenu, openPopup, preloadPopup } from '../header/popups.ts'
 import { useViewSection } from '../header/shared-entries.ts'
 import { formatShortcut } from '../keyboard/keys.ts'
+import { SourceLabel } from '../source/source-label.tsx'
 import { showDetails } from './details.ts'
 import { slideTexts } from './texts.ts'
 
@@ -59,6 +60,7 @@ export function SlideTools({ menu }: { readonly menu: MenuSection }) {
       >
         {texts.more}
       </Button>
+      <SourceLabel isCompact />
       {isMenuOpen && menuButton !== null ? (
         <HeaderMenu anchor={menuButton} sections={[menu, tools, saveEntries, canChooseView ? views : []]} />
       ) : null}

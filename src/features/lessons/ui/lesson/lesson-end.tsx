@@ -4,6 +4,7 @@
 // an entry in the learning path.
 
 import './lesson-end.css'
+import { useSolvedChallenges } from '../../../../ui/course/learning-path/record-progress.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'
 import {
@@ -11,9 +12,10 @@ import {
   findActivityAtLessonEnd,
   getGoalActivity,
 } from '../../../../ui/course/learning-path/activity.ts'
+import { useIsCustomContent } from '../../../../ui/course/learning-path/content-source.ts'
 import {
   useIsClassroomMode,
-  useIsCustomLesson,
+  useIsOutsideCourse,
   useVisibleStop,
 } from '../../../../ui/course/learning-path/current-stop.ts'
 import type { LessonStop } from '../../../../ui/course/learning-path/path.ts'
@@ -146,7 +148,7 @@ function SkipLink({ stop }: Pick<StopProps, 'stop'>) {
 function EndWithoutGoal({ scenario }: Props) {
   const texts = useTexts().lesson
   const hasSeenGoal = useSeenGoals(({ lessons }) => lessons.includes(scenario.name))
-  const isCustomLesson = useIsCustomLesson()
+  const isOutsideCourse = useIsOutsideCourse()
   const isExperimentNext = scenario.hasExperiment === true && !hasSeenGoal && !scenario.endsInReport
   return (
     <>
@@ -161,7 +163,7 @@ function EndWithoutGoal({ scenario }: Props) {
       <ContinueFooter>
         {scenario.endsInReport ? (
           <ReportOffer isNext />
-        ) : isCustomLesson ? (
+        ) : isOutsideCourse ? (
           <ContinueButton variant="secondary" onClick={() => request('goToStep', 1)}>
             {texts.startAgain}
           </ContinueButton>
@@ -225,7 +227,7 @@ function Extras({ scenario: { advice, challenges }, heading }: Props & { readonl
 function ChallengeCard({ challenge }: { readonly challenge: ChallengeText }) {
   const texts = useTexts().lesson
   const translate = useTranslate()
-  const isSolved = useProgress(({ won }) => won.includes(challenge.id))
+  const isSolved = useSolvedChallenges().includes(challenge.id)
   return (
     <article data-won={isSolved}>
       <h4>

@@ -3,9 +3,10 @@
 // time) or `broken` (a constraint was violated).
 
 import './task-column.css'
+import { useSolvedChallenges } from '../../../../ui/course/learning-path/record-progress.ts'
 import { useDeferredValue, useEffect, useState } from 'react'
 import type { ChallengeText, ChallengeView } from '../../../../session/protocol/views.ts'
-import { useIsCustomLesson } from '../../../../ui/course/learning-path/current-stop.ts'
+import { useIsOutsideCourse } from '../../../../ui/course/learning-path/current-stop.ts'
 import { NextStopButton } from '../../../../ui/course/learning-path/path-button.tsx'
 import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import { markSolutionRevealed } from '../../../../ui/course/learning-path/record-progress.ts'
@@ -124,7 +125,7 @@ function DelayedNextStop() {
     const timer = setTimeout(setVisible, NEXT_BUTTON_DELAY_MILLIS, true)
     return () => clearTimeout(timer)
   }, [])
-  if (useIsCustomLesson()) return null
+  if (useIsOutsideCourse()) return null
   return (
     <div className="task-next" data-shown={isVisible}>
       <NextStopButton />
@@ -238,7 +239,7 @@ function NextTaskButton() {
   const texts = useTexts().lesson
   const challenges = useView(({ scenario }) => scenario?.challenges)
   const currentId = useView(({ lesson }) => lesson?.challenge?.id)
-  const solvedIds = useProgress((progress) => progress.won)
+  const solvedIds = useSolvedChallenges()
   const next = challenges?.find(({ id }) => id !== currentId && !solvedIds.includes(id))
   return next === undefined ? null : (
     <Button variant="quiet" onClick={() => request('challenge', next.id)}>

@@ -5,7 +5,6 @@ import { findStopOfRoute } from '../../../../ui/course/learning-path/current-sto
 import { exerciseIdOf, withExercise, withSolved } from '../../../../ui/course/learning-path/progress.ts'
 import { updateProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import { getRoute } from '../../../../ui/store/route.ts'
-import { isReplay } from '../results/result-link.ts'
 import { getHelpUsage } from './help-usage.ts'
 
 function recordSolved(): void {
@@ -18,9 +17,8 @@ function recordSolved(): void {
     updateProgress((progress) => withExercise(progress, exerciseIdOf(exercises, exercise ?? '')))
 }
 
-/** Replaying a student's result doesn't count toward the teacher's progress. */
 export function useRecordSolved(isSolved: boolean): void {
   useEffect(() => {
-    if (isSolved && !isReplay) recordSolved()
+    if (isSolved) recordSolved()
   }, [isSolved])
 }

@@ -10,7 +10,6 @@ import { getRoute } from '../../../../ui/store/route.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { getHelpUsage, recordSolutionViewed } from '../exercise/help-usage.ts'
 import { useRecordSolved } from '../exercise/record-solved.ts'
-import { isReplay } from '../results/result-link.ts'
 import { useIncidentScreen } from './incident-screen.ts'
 import { recordFixedIncident } from './levels.ts'
 import type { LossRatio } from './losses.ts'
@@ -85,7 +84,7 @@ export function useRecordFixed(): void {
   useRecordSolved(resolution !== null)
   useEffect(() => {
     const incidentId = currentIncidentId()
-    if (micros !== null && incidentId.number > 0 && !getHelpUsage().sawSolution && !isReplay)
+    if (micros !== null && incidentId.number > 0 && !getHelpUsage().sawSolution)
       recordFixedIncident(incidentId, micros)
   }, [micros])
 }

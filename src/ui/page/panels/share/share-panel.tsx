@@ -54,7 +54,13 @@ export function SharePanel() {
  */
 function isAtBuiltInStep(isBuiltInLesson: (scenario: string) => boolean): boolean {
   const { lesson, scenario } = useView.getState()
-  return lesson !== null && !lesson.isOffScript && scenario !== null && isBuiltInLesson(scenario.name)
+  return (
+    lesson !== null &&
+    !lesson.isOffScript &&
+    scenario !== null &&
+    !scenario.isCustom &&
+    isBuiltInLesson(scenario.name)
+  )
 }
 
 /**

@@ -1,0 +1,39 @@
+// Messages about content that came from a link or a file.
+
+import type { Texts, Translations } from '../../i18n/texts.ts'
+
+const en = {
+  name: 'Source',
+  titles: {
+    'custom-lesson': 'Custom lesson',
+    'custom-scenario': 'Custom scenario',
+    'custom-exercise': 'Custom exercise',
+    'shared-session': 'Shared session',
+  },
+  aboutCustom: 'From a link or a file, not from Vitrine’s course. Run its commands only on this page.',
+  aboutShared: 'Its commands came from a link or a file.',
+  aboutSharedStop: 'Its commands came from a link or a file, so they don’t count toward your progress.',
+  showCommands: 'Show commands',
+  startOwn: 'Start on your own',
+  commands: 'Replayed commands',
+  attachedFiles: (names: string) => `Files: ${names}`,
+}
+
+const zhCN: Texts<typeof en> = {
+  name: '来源',
+  titles: {
+    'custom-lesson': '自定义课程',
+    'custom-scenario': '自定义场景',
+    'custom-exercise': '自定义练习',
+    'shared-session': '分享的会话',
+  },
+  aboutCustom: '内容来自链接或文件，不属于 Vitrine 的课程。其中的命令请只在本页面运行。',
+  aboutShared: '其中的命令来自链接或文件。',
+  aboutSharedStop: '其中的命令来自链接或文件，不计入你的学习进度。',
+  showCommands: '查看命令',
+  startOwn: '自己从头开始',
+  commands: '重放的命令',
+  attachedFiles: (names) => `文件：${names}`,
+}
+
+export const sourceTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }
