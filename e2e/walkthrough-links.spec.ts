@@ -76,4 +76,42 @@ test('the Lab copies a session link, and its saved work survives a rejected link
 
   await openLink(page, link)
   await expect(getCaption(page)).toHaveText(caption ?? '')
+  await expect(page.getByText(vitrine.texts.kubectl.switchedInPast)).toHaveCount(0)
+})
+
+test('the presented start page can be saved as an image', async ({ page }) => {
+  const vitrine = await openLink(page, './?present=1&lang=en')
+  await vitrine.button('More').click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('menuitem', { name: 'Save this step as PNG' }).click()
+  expect((await download).suggestedFilename()).toMatch(/\.png$/)
+})
+
+test('Escape stops presenting a walkthrough, and keeps its step', async ({ page }) => {
+  await openLink(page, `./?${new URLSearchParams({ run: ROLLOUT })}&step=3&present=1&lang=en`)
+  const heading = await page.getByRole('heading', { level: 2 }).first().innerText()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('banner')).toBeVisible()
+  await expect(getCaption(page)).toContainText(heading)
+})
+
+test('lines that are entered while one is running are run in order', async ({ page }) => {
+  const vitrine = await openLink(page, './?lang=en')
+  await page
+    .getByRole('textbox', { name: vitrine.texts.kubectl.input })
+    .evaluate(async (input: HTMLInputElement) => {
+      input.focus()
+      for (const name of ['one', 'two', 'three']) {
+        document.execCommand('insertText', false, `kubectl create namespace ${name}`)
+        // A microtask lets React render, but gives the worker no chance to respond.
+        await Promise.resolve()
+        input.form?.requestSubmit()
+        await Promise.resolve()
+      }
+    })
+  await expect(page.locator('.live-title')).toContainText('namespace three')
+  const { stdout } = await page.evaluate(() =>
+    window.vitrine!.kubectl('get namespaces one two three -o name'),
+  )
+  expect(stdout).toBe('namespace/one\nnamespace/two\nnamespace/three\n')
 })

@@ -68,29 +68,32 @@ function rankObjects(
 }
 
 /** Returns a function, because the figure is laid out for several widths, which may show different nodes. */
-const prepareItems = memoizeLast(
-  (grid: ObjectGrid, pods: DiagramState['pods'], trail: Trail, interestsJson: string) => {
-    const interests = JSON.parse(interestsJson) as Interests
-    const source = {
-      // The backend also follows walkthroughs that a lesson doesn't show.
-      objects:
-        trail.focus === null && !interests.isCommand
-          ? grid.objects.map((object) => ({ ...object, isInvolved: false }))
-          : grid.objects,
-      pods: Object.values(pods),
-      ranks: rankObjects(grid, pods, trail, interests),
-      isCommand: interests.isCommand,
-      dropsContext: interests.dropsContext,
-      foldsDetails: interests.isAboutComponents && trail.focus === null && !interests.isCommand,
-    }
-    const itemsByNodes = new Map<string, readonly GridItem[]>()
-    return (nodes: readonly string[]): readonly GridItem[] => {
-      const items = itemsByNodes.get(nodes.join()) ?? listItems({ ...source, nodes })
-      itemsByNodes.set(nodes.join(), items)
-      return items
-    }
-  },
-)
+function prepareItems(grid: ObjectGrid, pods: DiagramState['pods'], trail: Trail, interestsJson: string) {
+  const interests = JSON.parse(interestsJson) as Interests
+  const source = {
+    // The backend also follows walkthroughs that a lesson doesn't show.
+    objects:
+      trail.focus === null && !interests.isCommand
+        ? grid.objects.map((object) => ({ ...object, isInvolved: false }))
+        : grid.objects,
+    pods: Object.values(pods),
+    ranks: rankObjects(grid, pods, trail, interests),
+    isCommand: interests.isCommand,
+    dropsContext: interests.dropsContext,
+    foldsDetails: interests.isAboutComponents && trail.focus === null && !interests.isCommand,
+  }
+  const itemsByNodes = new Map<string, readonly GridItem[]>()
+  return (nodes: readonly string[]): readonly GridItem[] => {
+    const items = itemsByNodes.get(nodes.join()) ?? listItems({ ...source, nodes })
+    itemsByNodes.set(nodes.join(), items)
+    return items
+  }
+}
+
+// A presented figure and its copy for an image are mounted together. With one cache they would evict each other's
+// items, and React would render both again without end.
+const preparePresentedItems = memoizeLast(prepareItems)
+const prepareNormalItems = memoizeLast(prepareItems)
 
 /** @param nodes the nodes that have a column */
 export function selectItems(view: View, nodes: readonly string[], isPresented: boolean): readonly GridItem[] {
@@ -113,7 +116,8 @@ export function selectItems(view: View, nodes: readonly string[], isPresented: b
     isCommand: walkthrough?.kind === 'command',
     dropsContext: isPresented && !hasFailedNode,
   }
-  return prepareItems(view.objectGrid, view.diagram.pods, selectTrail(view), JSON.stringify(interests))(nodes)
+  const prepare = isPresented ? preparePresentedItems : prepareNormalItems
+  return prepare(view.objectGrid, view.diagram.pods, selectTrail(view), JSON.stringify(interests))(nodes)
 }
 
 const findNewestService = memoizeLast(({ objects }: ObjectGrid, includesAbsent: boolean): string | null => {
