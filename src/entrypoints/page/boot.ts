@@ -27,7 +27,7 @@ import { readUrlFile } from '../../ui/page/frame/url-file.ts'
 import { call, connect, useHasRunCommand, useSnapshot } from '../../ui/store/backend.ts'
 import type { BackendConnection } from '../../ui/store/backend-connection.ts'
 import { CallRefused } from '../../ui/store/backend-connection.ts'
-import { getErrorMessage } from '../../ui/store/error-message.ts'
+import { getErrorMessage, quoteError } from '../../ui/store/error-message.ts'
 import { useExerciseText } from '../../ui/store/exercise.ts'
 import { connectExperiments } from '../../ui/store/experiments.ts'
 import { useMode } from '../../ui/store/mode.ts'
@@ -323,7 +323,7 @@ function openPastedLink(): void {
   openAndReport(options)
     .then(() => setRoute({ page: 'session', options }))
     .catch((error: unknown) => {
-      if (useView.getState().disconnectReason === null) notify(getErrorMessage(error))
+      if (useView.getState().disconnectReason === null) notify(quoteError(error))
     })
 }
 
@@ -397,7 +397,7 @@ async function openServedFile(path: string): Promise<void> {
     ])
     await openFile(path, file)
   } catch (error) {
-    notify(app.openFailed(getErrorMessage(error)))
+    notify(app.openFailed(quoteError(error)))
     await call('open', { scenario: 'lab' })
   }
 }
@@ -480,7 +480,7 @@ async function openFallback(options: OpenOptions, error: unknown): Promise<void>
   const names = (await call('scenarios')).map(({ name }) => name)
   const scenarioExists = names.includes(options.scenario)
   if (scenarioExists || options.shared !== undefined) {
-    notify(app.openFailed(error.message))
+    notify(app.openFailed(quoteError(error)))
     const fallbackOptions = { scenario: scenarioExists ? options.scenario : DEFAULT_SCENARIO }
     // Even if the shared link is invalid, the lesson may still contain the requested step.
     const keepsPosition = scenarioExists && options.shared !== undefined && position !== undefined

@@ -7,7 +7,7 @@ import { loadLazyTexts } from '../../ui/i18n/load-texts.ts'
 import type { DroppedItem, InputFile } from '../../ui/page/frame/input-files.ts'
 import { listDroppedFiles } from '../../ui/page/frame/input-files.ts'
 import { openFile } from '../../ui/page/frame/open-file.ts'
-import { getErrorMessage } from '../../ui/store/error-message.ts'
+import { quoteError } from '../../ui/store/error-message.ts'
 import { notify } from '../../ui/store/notices.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useUserFiles } from '../../ui/store/user-files.ts'
@@ -64,7 +64,7 @@ export async function importFiles(
     await openByType(await expandZip(await inputFiles))
   } catch (error) {
     const { userFiles } = await loadLazyTexts(useSettings.getState().language)
-    notify(error instanceof RangeError ? userFiles.tooLarge : userFiles.openFailed(getErrorMessage(error)))
+    notify(error instanceof RangeError ? userFiles.tooLarge : userFiles.openFailed(quoteError(error)))
   }
 }
 

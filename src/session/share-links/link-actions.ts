@@ -12,10 +12,9 @@ import { CommandError } from '../input/command-error.ts'
 import { LIMITS } from '../input/limits.ts'
 import type { LinkAction, LinkActionReport } from '../protocol/walkthrough-link.ts'
 import type { Session } from '../session.ts'
+import { formatCodePoint, HIDDEN_CHARACTERS, revealHiddenCharacters } from '../shared/quote-value.ts'
 import { linkErrors } from './link-errors.ts'
 
-/** These could hide or reorder a part of a line when it is displayed. */
-const HIDDEN_CHARACTERS = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu
 const MACHINE_ROLES: readonly string[] = ['control-plane', 'etcd', 'node']
 const SETTLE_CHECK_MICROS = seconds(1)
 /** The page lists at most this many characters of an output or of a rejected value. */
@@ -32,12 +31,8 @@ export interface LinkRun {
 const shorten = (text: string): string =>
   text.length > MAX_LISTED_LENGTH ? `${text.slice(0, MAX_LISTED_LENGTH)}…` : text
 
-const formatCodePoint = (character: string): string =>
-  `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
-
 /** Makes an unvalidated value safe to display. */
-export const toVisibleText = (text: string): string =>
-  shorten(text).replace(HIDDEN_CHARACTERS, (character) => `<${formatCodePoint(character)}>`)
+const toVisibleText = (text: string): string => revealHiddenCharacters(shorten(text))
 
 function findActionError(
   actions: readonly LinkAction[],
@@ -51,7 +46,7 @@ function findActionError(
     const [hidden] = value.match(HIDDEN_CHARACTERS) ?? []
     if (hidden !== undefined) return linkErrors.controlCharacter(number, formatCodePoint(hidden))
     if (type === 'run') continue
-    if (!machines.includes(value)) return linkErrors.unknownMachine(value.slice(0, LIMITS.name), machines)
+    if (!machines.includes(value)) return linkErrors.unknownMachine(value, machines)
     if (actions.slice(0, index).some((earlier) => earlier.type === type && earlier.value === value))
       return linkErrors.alreadyOff(value)
   }

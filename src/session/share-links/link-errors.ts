@@ -3,6 +3,9 @@
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { text } from '../../simulator/localized-text.ts'
 import { LIMITS } from '../input/limits.ts'
+import { quoteMessage, quoteValue } from '../shared/quote-value.ts'
+
+const MAX_STEP_LENGTH = 20
 
 const notRun = (en: string, chinese: string): LocalizedText =>
   text(`This link wasn’t run: ${en}.`, `未执行此链接：${chinese}。`)
@@ -27,19 +30,19 @@ export const linkErrors = {
     ),
   unknownMachine: (name: string, machines: readonly string[]) =>
     notRun(
-      `there is no machine “${name}”. Valid names: ${machines.join(', ')}`,
-      `没有名为“${name}”的机器。可用名称：${machines.join('、')}`,
+      `there is no machine “${quoteValue(name)}”. Valid names: ${machines.join(', ')}`,
+      `没有名为“${quoteValue(name)}”的机器。可用名称：${machines.join('、')}`,
     ),
   alreadyOff: (name: string) => notRun(`it powers off ${name} twice`, `${name} 被重复断电`),
-  rejected: (reason: string) => notRun(reason, reason),
+  rejected: (reason: string) => notRun(quoteMessage(reason), quoteMessage(reason)),
   noWalkthrough: text(
     'The last command of this link didn’t reach the API server, so it has no walkthrough.',
     '此链接的最后一条命令没有访问 kube-apiserver，因此没有分步演示。',
   ),
   invalidStep: (step: string) =>
     text(
-      `This walkthrough has no step “${step}”, so it plays from the start. Steps are counted from 1.`,
-      `此分步演示没有“${step}”这一步，已从头播放。步骤从 1 开始计数。`,
+      `This walkthrough has no step “${quoteValue(step, MAX_STEP_LENGTH)}”, so it plays from the start. Steps are counted from 1.`,
+      `此分步演示没有“${quoteValue(step, MAX_STEP_LENGTH)}”这一步，已从头播放。步骤从 1 开始计数。`,
     ),
   stepOutOfRange: (step: string, count: number) =>
     text(

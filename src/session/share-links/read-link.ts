@@ -1,4 +1,5 @@
 // Parses and validates a serialized session from a share link or a saved history file.
+
 import * as z from 'zod/mini'
 import { isJsonObject, parseJson } from '../../simulator/json.ts'
 import { boundedString, filesSchema, hasProtoMember, intInRange } from '../input/basic-schemas.ts'
@@ -11,6 +12,7 @@ import { networkModes } from '../input/network-modes.ts'
 import { programResponse } from '../input/program-response.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { HISTORY_FILE_PREFIX } from '../protocol/calls.ts'
+import { quoteName } from '../shared/quote-value.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64Url } from './write-link.ts'
 
@@ -162,6 +164,7 @@ function validateSharedSession(
 ): SharedSession {
   if (hasProtoMember(value)) throw malformedError('it contains a "__proto__" key')
   const result = sharedSession.safeParse(value)
-  if (!result.success) throw malformedError(result.error.issues[0]?.path.join('.') ?? 'invalid format')
+  if (!result.success)
+    throw malformedError(quoteName(result.error.issues[0]?.path.join('.') ?? '') || 'invalid format')
   return result.data as SharedSession
 }

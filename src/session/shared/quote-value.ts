@@ -17,10 +17,11 @@ export const revealHiddenCharacters = (text: string): string =>
 
 function shorten(line: string, maxLength: number): string {
   if (line.length <= maxLength) return line
-  const space = line.lastIndexOf(' ', maxLength)
-  const end = space > maxLength / 2 ? space : maxLength
   // The cut may have split a surrogate pair.
-  return `${line.slice(0, end).replace(/\p{Cs}$/u, '')}…`
+  return `${line
+    .slice(0, maxLength)
+    .replace(/\p{Cs}$/u, '')
+    .trimEnd()}…`
 }
 
 /** Returns exactly one code span, on one line. A backtick would end the span, so it becomes an apostrophe. */

@@ -1,5 +1,6 @@
 // Converts an error to a message for the user.
 
+import { quoteValue } from '../../session/shared/quote-value.ts'
 import { CallRefused } from './backend-connection.ts'
 import { useSettings } from './settings.ts'
 
@@ -11,4 +12,17 @@ export function getErrorMessage(error: unknown): string {
   if (error instanceof CallRefused && error.texts !== undefined)
     return error.texts[useSettings.getState().language]
   return error instanceof Error ? error.message : String(error)
+}
+
+/** Long enough for an error that lists the valid values. */
+const MAX_QUOTED_LENGTH = 400
+
+/**
+ * Like `getErrorMessage`, for a notice about a link or a file. The backend's errors can repeat any part of those,
+ * except that the errors about their format quote it themselves.
+ */
+export function quoteError(error: unknown): string {
+  const message = getErrorMessage(error)
+  const isRaw = error instanceof CallRefused && error.code !== 'BadLink' && error.code !== 'BadHistory'
+  return isRaw ? quoteValue(message, MAX_QUOTED_LENGTH) : message
 }

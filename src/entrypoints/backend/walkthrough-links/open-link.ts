@@ -5,12 +5,11 @@ import { explain, explainPod } from '../../../session/playback/explain.ts'
 import type { Player } from '../../../session/playback/player.ts'
 import { ROUNDS } from '../../../session/protocol/creation-steps.ts'
 import type { LinkReport, WalkthroughLink } from '../../../session/protocol/walkthrough-link.ts'
-import { runLinkActions, toVisibleText } from '../../../session/share-links/link-actions.ts'
+import { runLinkActions } from '../../../session/share-links/link-actions.ts'
 import { linkErrors } from '../../../session/share-links/link-errors.ts'
 import { goToStepNumber } from './step-numbers.ts'
 
 const STEP_NUMBER = /^[1-9]\d{0,8}$/
-const MAX_QUOTED_STEP_LENGTH = 20
 const CREATION_STEPS: readonly string[] = Object.values(ROUNDS).flat()
 
 /** Opens the creation of the command's first Pod at a step such as `13.2`. Returns false if there is none. */
@@ -34,8 +33,7 @@ function goToStep(player: Player, step: string): Pick<LinkReport, 'isAtStep' | '
   }
   // Step 0 is list and watch, which precedes every command.
   if (step !== '0' && goToCreationStep(player, step)) return { isAtStep: true, error: null }
-  const quoted = toVisibleText(step.slice(0, MAX_QUOTED_STEP_LENGTH))
-  return { isAtStep: false, error: linkErrors.invalidStep(quoted) }
+  return { isAtStep: false, error: linkErrors.invalidStep(step) }
 }
 
 /** Leaves the clock paused. */

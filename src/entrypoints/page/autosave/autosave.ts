@@ -10,7 +10,7 @@ import { parsePageUrl } from '../../../ui/page/frame/page-url.ts'
 import { notifyReplayMismatch } from '../../../ui/page/frame/replay-notice.ts'
 import { call, useHasRunCommand, useSnapshot } from '../../../ui/store/backend.ts'
 import { discardDrafts } from '../../../ui/store/editor-drafts.ts'
-import { getErrorMessage } from '../../../ui/store/error-message.ts'
+import { quoteError } from '../../../ui/store/error-message.ts'
 import { useFiles } from '../../../ui/store/files.ts'
 import { useMode } from '../../../ui/store/mode.ts'
 import { notify, showNotice } from '../../../ui/store/notices.ts'
@@ -115,7 +115,7 @@ export async function restoreSession(exercise?: OpenOptions['exercise']): Promis
   } catch (error) {
     if (useView.getState().disconnectReason !== null) throw error
     useMode.setState({ dropScreen })
-    notify(texts.restoreFailed(getErrorMessage(error)))
+    notify(texts.restoreFailed(quoteError(error)))
     return false
   }
   wasRestored = true

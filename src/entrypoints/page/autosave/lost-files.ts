@@ -2,6 +2,7 @@
 
 import { create } from 'zustand'
 import type { LostFile } from '../../../session/protocol/snapshot.ts'
+import { quoteMessage, quoteName } from '../../../session/shared/quote-value.ts'
 import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import { getCommandFiles } from '../../../ui/store/files.ts'
 import { getCurrentHandsOnStep } from '../../../ui/store/hands-on-step.ts'
@@ -51,7 +52,7 @@ function setOffer(files: readonly LostFile[]): void {
   const texts = currentAutosaveTexts()
   const names = files
     .slice(0, MAX_NAMED_FILES)
-    .map((file) => withMachine(file, file.path.slice(file.path.lastIndexOf('/') + 1)))
+    .map((file) => quoteName(withMachine(file, file.path.slice(file.path.lastIndexOf('/') + 1))))
   hideNotice = showNotice(texts.lostFiles(names, files.length), {
     severity: 'info',
     actions: [{ label: texts.restoreFiles, run: () => restoreFiles(files) }],
@@ -70,7 +71,7 @@ async function restoreFiles(files: readonly LostFile[]): Promise<void> {
     try {
       const { exitCode, stderr } = await runCommand(command.line, attachments, isTyped)
       if (exitCode === 0) restoredFiles.push(...command.files)
-      else notify(stderr)
+      else notify(quoteMessage(stderr))
     } catch (error) {
       notify(getErrorMessage(error))
     }

@@ -2,6 +2,7 @@
 
 import { removeDamagedExams } from '../../../features/practice/ui/exam/exam-storage.ts'
 import { isExamTask } from '../../../features/practice/ui/exercise/exam-mode.ts'
+import { quoteMessage } from '../../../session/shared/quote-value.ts'
 import { call } from '../../../ui/store/backend.ts'
 import { useMode } from '../../../ui/store/mode.ts'
 import { showNotice, useNotices } from '../../../ui/store/notices.ts'
@@ -48,7 +49,7 @@ const restoreAction = () => ({ label: currentAutosaveTexts().restore, run: recov
 
 async function reportCrash(): Promise<void> {
   await waitForView(({ disconnectReason }) => disconnectReason !== null)
-  showNotice(currentAutosaveTexts().crashed(useView.getState().disconnectReason ?? ''), {
+  showNotice(currentAutosaveTexts().crashed(quoteMessage(useView.getState().disconnectReason ?? '')), {
     severity: 'blocking',
     actions: [restoreAction(), ...(await startOverActions())],
   })

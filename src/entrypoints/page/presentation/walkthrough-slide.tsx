@@ -5,7 +5,7 @@ import { useEffect } from 'react'
 import { useOffers } from '../../../features/lessons/ui/slides/offers.ts'
 import type { WalkthroughView } from '../../../session/protocol/walkthrough-view.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
-import { WholeWords } from '../../../ui/design/whole-words.tsx'
+import { Sentence } from '../../../ui/design/sentence.tsx'
 import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { shorten } from '../../../ui/page/slide/evidence-lines.ts'
 import type { Segment } from '../../../ui/page/slide/rows.tsx'
@@ -105,10 +105,10 @@ export function WalkthroughSlide() {
         )}
         <h2 key={key}>
           {stepLabel == null ? null : <b>{stepLabel} </b>}
-          <WholeWords>{heading}</WholeWords>
+          <Sentence text={heading} />
         </h2>
         <p key={`${key} detail`}>
-          <WholeWords>{detail}</WholeWords> <WholeWords>{note ?? ''}</WholeWords>
+          <Sentence text={detail} /> <Sentence text={note ?? ''} />
         </p>
       </SlideHeading>
       <SlideChart>

@@ -5,7 +5,9 @@
 import './experiment-page.css'
 import type { ReactNode } from 'react'
 import { Suspense, useEffect, useState } from 'react'
+import { quoteMessage } from '../../../session/shared/quote-value.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
+import { TextWithCode } from '../../../ui/design/sentence.tsx'
 import { WaitProgress } from '../../../ui/design/wait-progress.tsx'
 import { getCurrentTexts, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
@@ -51,7 +53,9 @@ function ExperimentPlaceholder() {
           <WaitProgress label={app.loading} />
         ) : (
           <>
-            <p role="alert">{failure}</p>
+            <p role="alert">
+              <TextWithCode text={quoteMessage(failure)} />
+            </p>
             <Button onClick={leaveExperiment}>
               {lessonUrl === null ? texts.openLesson : app.backToLesson}
             </Button>

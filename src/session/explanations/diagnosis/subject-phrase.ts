@@ -4,6 +4,7 @@
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import { text } from '../../../simulator/localized-text.ts'
 import { formatList, processName } from '../../shared/names.ts'
+import { quoteName, quoteValue } from '../../shared/quote-value.ts'
 import type { SubjectParts } from './subject.ts'
 import { kubectlName, namespaceFlag, parseSubject } from './subject.ts'
 
@@ -56,13 +57,14 @@ function formatSubjects({ kind, name }: SubjectParts, subjects: readonly string[
   const { length } = subjects
   if (kind === 'Pod')
     return length === 1
-      ? text(`Pod \`${shortPodName(name)}\``, `Pod \`${shortPodName(name)}\``)
+      ? text(`Pod ${quoteValue(shortPodName(name))}`, `Pod ${quoteValue(shortPodName(name))}`)
       : text(`${length} Pods`, `${length} 个 Pod`)
   const [, program] = name.split('/')
-  if (length === 1) return processName(name)
+  if (length === 1) return processName(quoteName(name))
   if (program !== undefined)
     return text(`the ${program}s of ${length} nodes`, `${length} 个节点的 ${program}`)
-  if (length <= MAX_LISTED_NAMES) return formatList(subjects.map((subject) => parseSubject(subject).name))
+  if (length <= MAX_LISTED_NAMES)
+    return formatList(subjects.map((subject) => quoteName(parseSubject(subject).name)))
   return kind === ''
     ? text(`${length} machines`, `${length} 台机器`)
     : text(`${length} ${kind}s`, `${length} 个 ${kind}`)

@@ -29,8 +29,12 @@ export function parseSubject(subject: string): SubjectParts {
 export const namespaceFlag = (namespace = ''): string =>
   namespace === 'default' || namespace === '' ? '' : ` -n ${namespace}`
 
+/** A reference to a missing object can be any text, which must not become a command of its own. */
+const toShellWord = (name: string): string =>
+  /^[\w.:/@-]*$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`
+
 /** Formats a subject as kubectl arguments, such as `deployment/web -n shop`. */
 export function kubectlName(subject: string): string {
   const { kind, namespace, name } = parseSubject(subject)
-  return `${kind === '' ? 'node' : kind.toLowerCase()}/${name}${namespaceFlag(namespace)}`
+  return `${kind === '' ? 'node' : kind.toLowerCase()}/${toShellWord(name)}${namespaceFlag(namespace)}`
 }

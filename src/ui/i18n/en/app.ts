@@ -1,5 +1,7 @@
 // Messages for the page shell: the header, panels and notices.
 
+import { quoteValue } from '../../../session/shared/quote-value.ts'
+
 export const app = {
   name: 'Vitrine',
   tagline: 'A Kubernetes cluster under glass',
@@ -80,9 +82,9 @@ export const app = {
   backendFailedDescription:
     'Vitrine runs the whole cluster in your browser. It needs a browser from 2023 or later.',
   scenarioNotFound: (name: string, valid: string) =>
-    `There’s no scenario “${name}”. Valid names: ${valid}. Showing the default scenario.`,
+    `There’s no scenario “${quoteValue(name)}”. Valid names: ${valid}. Showing the default scenario.`,
   badParameter: (name: string, value: string, valid: string) =>
-    `Ignored the invalid URL parameter ${name}=${value}: ${valid}.`,
+    `Ignored the invalid URL parameter ${quoteValue(`${name}=${value}`)}: ${valid}.`,
   validNodes: 'expected an integer from 1 to 5000',
   validLevel: 'expected 1, 2, 3 or 4',
   validEtcd: 'expected 1, 3, 5 or 7',
@@ -96,9 +98,9 @@ export const app = {
   validConnect: 'this version can’t connect to a remote cluster',
   validWithRun: 'it can’t be combined with run or off',
   validPath: 'expected a subfolder relative to this page',
-  notOnServer: (path: string) => `The file ${path} wasn’t found on the server.`,
+  notOnServer: (path: string) => `The file ${quoteValue(path)} wasn’t found on the server.`,
   notInSingleFile: (path: string) =>
-    `The offline version can’t read ${path} from disk. Drop it on the start page instead.`,
+    `The offline version can’t read ${quoteValue(path)} from disk. Drop it on the start page instead.`,
   cannotAttach: 'The offline version can’t attach to a cluster. Open the URL that vitrine serve prints.',
   openFailed: (reason: string) =>
     `This URL couldn’t be opened: ${reason.replace(/\.?$/, '.')} Showing the closest match.`,

@@ -1,5 +1,6 @@
 // Messages for the page shell: the header, panels and notices.
 
+import { quoteValue } from '../../../session/shared/quote-value.ts'
 import type { app as english } from '../en/app.ts'
 import type { Texts } from '../texts.ts'
 
@@ -75,8 +76,10 @@ export const app: Texts<typeof english> = {
   startOver: '重新开始',
   backendFailedTitle: '模拟无法启动',
   backendFailedDescription: 'Vitrine 在浏览器中运行整个集群，请使用 2023 年及以后发布的浏览器。',
-  scenarioNotFound: (name, valid) => `没有名为“${name}”的场景。可用场景：${valid}。当前显示默认场景。`,
-  badParameter: (name, value, valid) => `URL 中的 ${name}=${value} 无效，应为${valid}。已忽略。`,
+  scenarioNotFound: (name, valid) =>
+    `没有名为“${quoteValue(name)}”的场景。可用场景：${valid}。当前显示默认场景。`,
+  badParameter: (name, value, valid) =>
+    `URL 中的 ${quoteValue(`${name}=${value}`)} 无效，应为${valid}。已忽略。`,
   validNodes: ' 1 到 5000 的整数',
   validLevel: ' 1、2、3 或 4',
   validEtcd: ' 1、3、5 或 7',
@@ -90,8 +93,8 @@ export const app: Texts<typeof english> = {
   validConnect: '此版本不支持连接远程集群',
   validWithRun: '不含 run 和 off 的链接中的参数',
   validPath: '应为本页面下的文件夹',
-  notOnServer: (path) => `服务器上不存在文件 ${path}。`,
-  notInSingleFile: (path) => `离线版 Vitrine 无法读取本地的 ${path}，请将其拖入首页。`,
+  notOnServer: (path) => `服务器上不存在文件 ${quoteValue(path)}。`,
+  notInSingleFile: (path) => `离线版 Vitrine 无法读取本地的 ${quoteValue(path)}，请将其拖入首页。`,
   cannotAttach: '离线版 Vitrine 无法连接集群。请打开 vitrine serve 输出的地址。',
   openFailed: (reason) => `无法打开此地址：${reason}。当前显示最接近的内容。`,
 }

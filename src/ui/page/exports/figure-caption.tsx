@@ -3,7 +3,7 @@
 import './saved-figure.css'
 import type { ReactNode } from 'react'
 import { Prose } from '../../design/prose.tsx'
-import { WholeWords } from '../../design/whole-words.tsx'
+import { Sentence } from '../../design/sentence.tsx'
 import { formatStepCount } from '../../i18n/step-number.ts'
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { findQuestion } from '../../store/lesson.ts'
@@ -25,7 +25,7 @@ export const FigureCaption = ({ title, isCommand, stepLabel, tone, heading = '',
     </p>
     <p className="saved-heading">
       {stepLabel == null ? null : <b>{stepLabel} </b>}
-      <WholeWords>{heading}</WholeWords>
+      <Sentence text={heading} />
     </p>
     {children}
   </div>

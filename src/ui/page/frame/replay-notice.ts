@@ -2,6 +2,7 @@
 // it.
 
 import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
+import { quoteValue } from '../../../session/shared/quote-value.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
 import type { LazyCatalog } from '../../i18n/catalog.ts'
 import { loadLazyTexts } from '../../i18n/load-texts.ts'
@@ -16,7 +17,7 @@ export function describeSkipped(
   texts: LazyCatalog['replay'],
   language: Language,
 ): string {
-  const labels = skipped.slice(0, MAX_LABELS).map((label) => label[language])
+  const labels = skipped.slice(0, MAX_LABELS).map((label) => quoteValue(label[language]))
   return labels.length === 0 ? '' : texts.skipped(skipped.length, labels)
 }
 

@@ -3,7 +3,7 @@
 
 import type { ReactNode } from 'react'
 import type { WalkthroughView } from '../../../session/protocol/walkthrough-view.ts'
-import { WholeWords } from '../../design/whole-words.tsx'
+import { Sentence } from '../../design/sentence.tsx'
 import { useTranslate } from '../../i18n/use-texts.ts'
 import { FigureCaption, ScenarioCaption } from '../../page/exports/figure-caption.tsx'
 import type { FigurePurpose } from '../../store/mode.ts'
@@ -31,7 +31,7 @@ function WalkthroughCaption({ walkthrough }: { readonly walkthrough: Walkthrough
       heading={heading}
     >
       <p>
-        <WholeWords>{`${detail} ${note ?? ''}`}</WholeWords>
+        <Sentence text={`${detail} ${note ?? ''}`} />
       </p>
     </FigureCaption>
   )

@@ -4,7 +4,6 @@
 // an entry in the learning path.
 
 import './lesson-end.css'
-import { useSolvedChallenges } from '../../../../ui/course/learning-path/record-progress.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'
 import {
@@ -12,7 +11,6 @@ import {
   findActivityAtLessonEnd,
   getGoalActivity,
 } from '../../../../ui/course/learning-path/activity.ts'
-import { useIsCustomContent } from '../../../../ui/course/learning-path/content-source.ts'
 import {
   useIsClassroomMode,
   useIsOutsideCourse,
@@ -26,6 +24,7 @@ import {
 } from '../../../../ui/course/learning-path/path-button.tsx'
 import { getActivityParams, usePathUrl } from '../../../../ui/course/learning-path/path-urls.ts'
 import { useProgress, useStopState } from '../../../../ui/course/learning-path/progress-store.ts'
+import { useSolvedChallenges } from '../../../../ui/course/learning-path/record-progress.ts'
 import { StopIcon } from '../../../../ui/course/learning-path/stop-icon.tsx'
 import { pathTexts } from '../../../../ui/course/learning-path/texts.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'

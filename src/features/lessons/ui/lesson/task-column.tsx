@@ -3,13 +3,14 @@
 // time) or `broken` (a constraint was violated).
 
 import './task-column.css'
-import { useSolvedChallenges } from '../../../../ui/course/learning-path/record-progress.ts'
 import { useDeferredValue, useEffect, useState } from 'react'
 import type { ChallengeText, ChallengeView } from '../../../../session/protocol/views.ts'
 import { useIsOutsideCourse } from '../../../../ui/course/learning-path/current-stop.ts'
 import { NextStopButton } from '../../../../ui/course/learning-path/path-button.tsx'
-import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
-import { markSolutionRevealed } from '../../../../ui/course/learning-path/record-progress.ts'
+import {
+  markSolutionRevealed,
+  useSolvedChallenges,
+} from '../../../../ui/course/learning-path/record-progress.ts'
 import { CommandLine } from '../../../../ui/design/command-line.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'

@@ -7,6 +7,7 @@ import type { LessonStepText } from '../../../../session/protocol/views.ts'
 import { formatQuestion } from '../../../../session/shared/question-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
+import { TextWithCode } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { formatStepCount } from '../../../../ui/i18n/step-number.ts'
@@ -166,13 +167,21 @@ function WalkthroughOutline({ title, heading, detail, rounds }: WalkthroughNotes
     <main>
       <section className="notes-current" aria-live="polite">
         <p className="notes-position">{translate(title)}</p>
-        <h1>{heading}</h1>
-        <p>{detail}</p>
+        <h1>
+          <TextWithCode text={heading} />
+        </h1>
+        <p>
+          <TextWithCode text={detail} />
+        </p>
       </section>
       <aside>
         <h2>{texts.next}</h2>
         {rounds.map((round) =>
-          round.state === 'next' ? <p key={round.id}>{translate(round.title)}</p> : null,
+          round.state === 'next' ? (
+            <p key={round.id}>
+              <TextWithCode text={translate(round.title)} />
+            </p>
+          ) : null,
         )}
       </aside>
     </main>

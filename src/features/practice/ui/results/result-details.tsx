@@ -5,7 +5,7 @@ import type { ReplayReport } from '../../../../session/protocol/replay-report.ts
 import type { IncidentCause } from '../../../../session/protocol/views.ts'
 import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { formatClockTime } from '../../../../ui/design/format-time.ts'
-import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { Sentence, TextWithCode } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
@@ -119,7 +119,7 @@ function ReplayNote({ report }: { readonly report: ReplayReport }) {
   if (report.history === 'same') return null
   return (
     <p className="result-meta">
-      {replayNote[report.history]} {describeSkipped(report, replay, language)}
+      {replayNote[report.history]} <TextWithCode text={describeSkipped(report, replay, language)} />
     </p>
   )
 }

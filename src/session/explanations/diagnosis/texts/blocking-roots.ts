@@ -1,7 +1,9 @@
 // Messages for root causes that block an eviction, a deletion or scaling. `subject` is the affected object,
 // and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 export const BLOCKING_ROOTS = {
@@ -10,8 +12,8 @@ export const BLOCKING_ROOTS = {
     { pod, currentHealthy, desiredHealthy }: { pod: string; currentHealthy: number; desiredHealthy: number },
   ) => ({
     text: text(
-      `PDB ${subject.en} blocks the eviction of \`${pod}\``,
-      `PDB ${subject.zh} 不允许驱逐 \`${pod}\``,
+      `PDB ${subject.en} blocks the eviction of ${quoteValue(pod)}`,
+      `PDB ${subject.zh} 不允许驱逐 ${quoteValue(pod)}`,
     ),
     // A budget that can't count its Pods reports 0 desired Pods, but still allows no disruptions.
     ...(desiredHealthy === 0
@@ -30,8 +32,8 @@ export const BLOCKING_ROOTS = {
   }),
   'budgets-overlap': (subject, { pod, otherBudget }: { pod: string; otherBudget: string }) => ({
     text: text(
-      `PDBs ${subject.en} and ${otherBudget} both select \`${pod}\``,
-      `PDB ${subject.zh} 和 ${otherBudget} 都选中了 \`${pod}\``,
+      `PDBs ${subject.en} and ${quoteName(otherBudget)} both select ${quoteValue(pod)}`,
+      `PDB ${subject.zh} 和 ${quoteName(otherBudget)} 都选中了 ${quoteValue(pod)}`,
     ),
     why: text(
       'kube-apiserver refuses to evict a running Pod with more than one PodDisruptionBudget, whatever they allow.',
@@ -41,7 +43,7 @@ export const BLOCKING_ROOTS = {
   }),
   'api-unavailable': (subject, { service }: { service: string }) => ({
     text: text(`the API ${subject.en} is unavailable`, `API ${subject.zh} 不可用`),
-    detail: untranslated(`Service ${service}`),
+    detail: untranslated(`Service ${quoteName(service)}`),
     why: text(
       'A namespace is deleted only once it’s confirmed empty. While discovery fails for any API, namespaces stay Terminating.',
       '确认命名空间已经清空，才能删除。只要有一个 API 的资源发现失败，命名空间就会停在 Terminating。',
@@ -50,7 +52,7 @@ export const BLOCKING_ROOTS = {
   }),
   'autoscalers-overlap': (subject, { names }: { names: string }) => ({
     text: text('several HPAs select the same Pods', '多个 HPA 选中了同一批 Pod'),
-    detail: untranslated(names),
+    detail: untranslated(names.split(', ').map(quoteName).join(', ')),
     why: text(
       'The HPAs would conflict, so they all stop scaling. Use one HPA with several metrics instead.',
       '这些 HPA 会互相冲突，所以全部停止伸缩。可以改为在一个 HPA 里配置多个指标。',

@@ -8,6 +8,7 @@ import { faultPhrase } from '../../../commands/fault-messages.ts'
 import type { Fix } from '../../../protocol/problem-view.ts'
 import type { FaultView } from '../../../protocol/views.ts'
 import { formatList } from '../../../shared/names.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import { kubectlName, parseSubject } from '../subject.ts'
 
 /**
@@ -16,7 +17,11 @@ import { kubectlName, parseSubject } from '../subject.ts'
  */
 function commandFix(label: LocalizedText, subject: string, line: string): Fix {
   const { name } = parseSubject(subject)
-  return { text: label, title: text(`${name}: ${label.en}`, `${name}：${label['zh-CN']}`), does: { line } }
+  return {
+    text: label,
+    title: text(`${quoteName(name)}: ${label.en}`, `${quoteName(name)}：${label['zh-CN']}`),
+    does: { line },
+  }
 }
 
 const buildPatchCommand = (subject: string, patch: unknown, type = ''): string =>

@@ -4,6 +4,7 @@
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import { formatList } from '../../../shared/names.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 import { describeFailingRequests } from './symptoms.ts'
 
@@ -78,7 +79,7 @@ const groupSymptoms = ({
 ]
 
 const describeGroup = ({ names: [name = '', ...others], singular, plural }: SymptomGroup): LocalizedText =>
-  others.length === 0 ? singular(name) : plural(others.length + 1)
+  others.length === 0 ? singular(quoteName(name)) : plural(others.length + 1)
 
 export const HEADLINES = {
   'many-symptoms': (subject, affected: AffectedResources) => {
@@ -89,7 +90,7 @@ export const HEADLINES = {
       workloads.length > downServices.length ? affected : { ...affected, workloads: [] }
     const [worst, ...rest] = groupSymptoms(reportedResources).filter(({ names }) => names.length > 0)
     const details = [
-      ...(worst === undefined || worst.names.length < 2 ? [] : [formatNames(worst.names)]),
+      ...(worst === undefined || worst.names.length < 2 ? [] : [formatNames(worst.names.map(quoteName))]),
       ...rest.map(describeGroup),
     ]
     return {

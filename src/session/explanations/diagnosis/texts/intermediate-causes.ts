@@ -1,7 +1,9 @@
 // Messages for the intermediate causes between a symptom and its root causes. Each is displayed after the
 // word "because". `subject` names what is affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 /**
@@ -223,7 +225,7 @@ export const INTERMEDIATE_CAUSES = {
       `the PV node affinity for ${subject.en} excludes the other nodes`,
       `PVC ${subject.zh} 所用 PV 的节点亲和性排除了其他节点`,
     ),
-    detail: untranslated(`\`${affinity}\``),
+    detail: untranslated(quoteValue(affinity)),
     why: text(
       'A local volume stays on its node, and a zonal disk in its zone. The Pod must be scheduled there.',
       '本地卷只能在所在节点使用，可用区级磁盘只能在所在可用区使用，所以 Pod 必须调度到那里。',

@@ -6,6 +6,7 @@ import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { formatList, interpolateTarget } from '../../../shared/names.ts'
+import { quoteMessage, quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const GET_NODES = 'kubectl get nodes'
@@ -59,7 +60,8 @@ const RESOURCES: Readonly<Record<string, LocalizedText>> = {
   pods: text('Pod capacity', 'Pod 容量'),
 }
 
-export const resourceName = (resource: string): LocalizedText => RESOURCES[resource] ?? untranslated(resource)
+export const resourceName = (resource: string): LocalizedText =>
+  RESOURCES[resource] ?? untranslated(quoteName(resource))
 
 const hostOf = (process: string): string => process.split('/')[0] ?? ''
 
@@ -131,7 +133,7 @@ export const MACHINE_ROOTS = {
   }),
   'process-exits': (subject, { message, reveal }: { message: string; reveal: string }) => ({
     text: text(`${subject.en} exited and hasn’t recovered`, `${subject.zh} 退出后没有恢复`),
-    ...(message === '' ? {} : { detail: untranslated(message) }),
+    ...(message === '' ? {} : { detail: untranslated(quoteMessage(message)) }),
     why: text(
       'A component that exits is restarted after a delay. If a flag or file is wrong, it exits again immediately.',
       '组件退出后，过一段时间会重新启动。如果参数或文件有错，启动后又会马上退出。',
@@ -198,7 +200,7 @@ export const MACHINE_ROOTS = {
   }),
   'registry-unreachable': (subject, { message }: { message: string }) => ({
     text: text(`${subject.en} can’t reach the registry`, `${subject.zh} 连不上镜像仓库`),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'Each node pulls images itself. With `imagePullPolicy: Always` it contacts the registry even for a cached image.',
       '镜像由各节点自己拉取。`imagePullPolicy: Always` 时，即使本地已有镜像，也要先访问镜像仓库。',
@@ -216,7 +218,7 @@ export const MACHINE_ROOTS = {
   }),
   tainted: (subject, { taint }: { taint: string }) => ({
     text: text(`${subject.en} ${subject.verb('has', 'have')} a taint`, `${subject.zh} 有污点`),
-    detail: text(`No toleration for \`${taint}\``, `Pod 不容忍 \`${taint}\``),
+    detail: text(`No toleration for ${quoteValue(taint)}`, `Pod 不容忍 ${quoteValue(taint)}`),
     why: text(
       'A taint repels Pods that don’t tolerate it. With NoExecute, running Pods are evicted too.',
       '污点让节点排斥不容忍它的 Pod。效果是 NoExecute 时，已经运行的 Pod 也会被驱逐。',

@@ -1,7 +1,9 @@
 // Messages for root causes that prevent an Ingress or HTTPRoute from being served. `subject` names what is
 // affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteMessage, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 export const ROUTE_ROOTS = {
@@ -25,7 +27,10 @@ export const ROUTE_ROOTS = {
     reveal: `kubectl get ${subject.kubectlRef}`,
   }),
   'other-ingress-class': (_subject, { name }: { name: string }) => ({
-    text: text(`no controller serves the class \`${name}\``, `没有控制器处理 \`${name}\` 类的 Ingress`),
+    text: text(
+      `no controller serves the class ${quoteValue(name)}`,
+      `没有控制器处理 ${quoteValue(name)} 类的 Ingress`,
+    ),
     why: text(
       'An IngressClass names its controller in `spec.controller`. Other controllers ignore Ingresses of that class.',
       'IngressClass 通过 `spec.controller` 指定控制器，其他控制器会忽略这一类 Ingress。',
@@ -46,14 +51,14 @@ export const ROUTE_ROOTS = {
   ) => ({
     text: isAccepted
       ? text(
-          `${subject.kind} ${subject.en} can’t use a backend: \`${reason}\``,
-          `${subject.kind} ${subject.zh} 有后端不可用：\`${reason}\``,
+          `${subject.kind} ${subject.en} can’t use a backend: ${quoteValue(reason)}`,
+          `${subject.kind} ${subject.zh} 有后端不可用：${quoteValue(reason)}`,
         )
       : text(
-          `${subject.kind} ${subject.en} isn’t accepted: \`${reason}\``,
-          `${subject.kind} ${subject.zh} 未获接受：\`${reason}\``,
+          `${subject.kind} ${subject.en} isn’t accepted: ${quoteValue(reason)}`,
+          `${subject.kind} ${subject.zh} 未获接受：${quoteValue(reason)}`,
         ),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'A route needs valid backends and a listener that allows its namespace and hostnames. kube-apiserver checks neither, so read the route’s status.',
       '监听器要允许路由的命名空间和域名，后端引用也要有效。kube-apiserver 不检查这些，请查看路由的状态。',

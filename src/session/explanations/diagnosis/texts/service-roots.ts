@@ -1,7 +1,9 @@
 // Messages for root causes on the path from a client to a Pod: Services, NetworkPolicies, certificates and
 // the Pod's responses. `subject` names what is affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TARGET_PORT_EXPLANATION = text(
@@ -14,10 +16,15 @@ export const SERVICE_ROOTS = {
     subject,
     { selector, suggestedSelector }: { selector: string; suggestedSelector: string | null },
   ) => ({
-    text: text(`no Pod matches \`${selector}\``, `没有 Pod 符合 \`${selector}\``),
+    text: text(`no Pod matches ${quoteValue(selector)}`, `没有 Pod 符合 ${quoteValue(selector)}`),
     ...(suggestedSelector === null
       ? {}
-      : { detail: text(`The Pods have \`${suggestedSelector}\``, `Pod 的标签是 \`${suggestedSelector}\``) }),
+      : {
+          detail: text(
+            `The Pods have ${quoteValue(suggestedSelector)}`,
+            `Pod 的标签是 ${quoteValue(suggestedSelector)}`,
+          ),
+        }),
     why: text(
       'A Service finds its Pods by labels, in its own namespace. A Pod must have every label of the selector.',
       'Service 靠标签在自己的命名空间里找 Pod。标签选择器里的每个标签，Pod 都得有。',
@@ -25,7 +32,7 @@ export const SERVICE_ROOTS = {
     reveal: `kubectl get pods${subject.namespaceFlag} --show-labels`,
   }),
   'port-name-unknown': (subject, { port }: { port: string }) => ({
-    text: text(`no Pod has a port named \`${port}\``, `Pod 没有名叫 \`${port}\` 的端口`),
+    text: text(`no Pod has a port named ${quoteValue(port)}`, `Pod 没有名叫 ${quoteValue(port)} 的端口`),
     why: text(
       'A `targetPort` may be the name of a container’s port. A Pod with no such port receives no traffic.',
       '`targetPort` 可以写容器端口的名字。Pod 没有同名端口，就收不到流量。',
@@ -84,7 +91,7 @@ export const SERVICE_ROOTS = {
   }),
   'foreign-pods': (subject, { selector }: { selector: string }) => ({
     text: text(`the Service also selects ${subject.en}`, `Service 把 ${subject.zh} 也选中了`),
-    detail: text(`It has \`${selector}\`, too`, `同样带有标签 \`${selector}\``),
+    detail: text(`It has ${quoteValue(selector)}, too`, `同样带有标签 ${quoteValue(selector)}`),
     why: text(
       'A Service selects Pods by label, regardless of which Deployment owns them or what they run.',
       'Service 只按标签选择 Pod，不管 Pod 属于哪个 Deployment、运行什么程序。',
@@ -113,7 +120,7 @@ export const SERVICE_ROOTS = {
   }),
   'local-traffic': (subject, { field }: { field: string }) => ({
     text: text(`${subject.en} routes only to node-local endpoints`, `${subject.zh} 只把请求交给本节点的 Pod`),
-    detail: untranslated(`\`${field}: Local\``),
+    detail: untranslated(quoteValue(`${field}: Local`)),
     why: text(
       'With the policy Local, a node sends requests only to its own Pods. A node without one drops them.',
       '策略是 Local 时，节点只把请求交给自己的 Pod。节点上没有 Pod，请求就被丢弃。',
@@ -134,7 +141,7 @@ export const SERVICE_ROOTS = {
       reason === 'expired'
         ? text(`the certificate in ${subject.en} has expired`, `${subject.zh} 里的证书已过期`)
         : text(`clients don’t trust ${subject.en}`, `客户端不信任 ${subject.zh} 的证书`),
-    ...(reason === 'expired' ? {} : { detail: untranslated(reason) }),
+    ...(reason === 'expired' ? {} : { detail: untranslated(quoteName(reason)) }),
     why: text(
       'Kubernetes doesn’t validate the certificate in a Secret, so the cluster looks healthy while clients reject it.',
       'Kubernetes 不校验 Secret 里的证书，所以集群看着一切正常，只有客户端会拒绝。',

@@ -3,6 +3,7 @@
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import type { SubjectPhrase } from '../subject-phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
@@ -115,7 +116,7 @@ export const SYMPTOMS = {
     reveal: `kubectl rollout status ${subject.kubectlRef} --timeout=3s`,
   }),
   'pod-down': (subject) => ({
-    text: text(`${subject.name} is unhealthy`, `${subject.name} 没有正常运行`),
+    text: text(`${quoteName(subject.name)} is unhealthy`, `${quoteName(subject.name)} 没有正常运行`),
     why: text(
       'This Pod has no controller, so nothing will replace it.',
       '这个 Pod 没有控制器，所以故障后不会被替换。',

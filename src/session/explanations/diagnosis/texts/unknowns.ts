@@ -1,6 +1,8 @@
 // Messages for outcomes that are unknown because they depend on a program that isn't simulated. `subject`
 // names what is affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
+import { quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 
 export const UNKNOWNS = {
@@ -10,8 +12,8 @@ export const UNKNOWNS = {
       `未知：Service ${subject.zh} 会不会有端点`,
     ),
     detail: text(
-      `An operator would create Pods for ${kind} ${name}, but it doesn’t run here`,
-      `Pod 要由 Operator 按 ${kind} ${name} 创建，而这个 Operator 在这里不运行`,
+      `An operator would create Pods for ${kind} ${quoteName(name)}, but it doesn’t run here`,
+      `Pod 要由 Operator 按 ${kind} ${quoteName(name)} 创建，而这个 Operator 在这里不运行`,
     ),
     why: text(
       'Kubernetes only stores a custom resource. An operator creates its Pods, but Vitrine doesn’t run third-party programs.',
@@ -25,7 +27,7 @@ export const UNKNOWNS = {
       `未知：Service ${subject.zh} 会不会有端点`,
     ),
     detail: text(
-      `The app in ${name} may add the missing labels to its Pods, but it doesn’t run here`,
+      `The app in ${quoteName(name)} may add the missing labels to its Pods, but it doesn’t run here`,
       `${name} 的程序可能会给自己的 Pod 加上缺少的标签，而这个程序在这里不运行`,
     ),
     why: text(
@@ -47,7 +49,10 @@ export const UNKNOWNS = {
     reveal: `kubectl get ${subject.kubectlRef}`,
   }),
   'flags-unknown': (subject, { flags }: { flags: string }) => ({
-    text: text(`Unknown: the effect of changing \`${flags}\``, `未知：修改 \`${flags}\` 的效果`),
+    text: text(
+      `Unknown: the effect of changing ${quoteValue(flags)}`,
+      `未知：修改 ${quoteValue(flags)} 的效果`,
+    ),
     detail: text(`${subject.en} ignores the change here`, `在这里，${subject.zh} 会忽略这项修改`),
     why: text(
       'Vitrine models only a few control plane flags. For the others, the component keeps its default behavior.',

@@ -1,7 +1,9 @@
 // Messages for root causes in a volume's location: the volume is restricted to a node or zone, or attached to
 // another node. `subject` names what is affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteValue } from '../../../shared/quote-value.ts'
 import { shortPodName } from '../subject-phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
@@ -19,7 +21,7 @@ export const VOLUME_ROOTS = {
           `the PV node affinity for ${subject.en} excludes the Pod’s nodes`,
           `PVC ${subject.zh} 所用 PV 的节点亲和性排除了 Pod 的候选节点`,
         ),
-    detail: untranslated(`\`${affinity}\``),
+    detail: untranslated(quoteValue(affinity)),
     why: text(
       'This PV is tied to a node or zone, and its PVC stays bound. Add a node there, or recreate the PVC without its data.',
       '这个 PV 限定了节点或可用区，PVC 也不会改绑。可以在那里添加节点，或者放弃数据、重建 PVC。',
@@ -40,8 +42,8 @@ export const VOLUME_ROOTS = {
   }),
   'disk-in-use': (subject, { pod }: { pod: string }) => ({
     text: text(
-      `Pod \`${shortPodName(pod)}\` uses the disk of ${subject.en} there`,
-      `那里的 Pod \`${shortPodName(pod)}\` 正在使用 ${subject.zh} 的磁盘`,
+      `Pod ${quoteValue(shortPodName(pod))} uses the disk of ${subject.en} there`,
+      `那里的 Pod ${quoteValue(shortPodName(pod))} 正在使用 ${subject.zh} 的磁盘`,
     ),
     detail: untranslated('ReadWriteOnce'),
     why: text(

@@ -1,7 +1,9 @@
 // Messages for root causes in workloads and in the objects that their Pods depend on. `subject` names what is
 // affected, and `reveal` is a command that shows the problem.
+
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteMessage, quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { ProblemEntries } from './entry.ts'
 import { resourceName } from './machine-roots.ts'
 
@@ -12,10 +14,10 @@ const PROBE_NAMES_ZH = { readiness: '就绪探针', liveness: '存活探针', st
 
 export const WORKLOAD_ROOTS = {
   'image-missing': (subject, { image, suggestion }: { image: string; suggestion: string | null }) => ({
-    text: text(`\`${image}\` doesn’t exist`, `镜像 \`${image}\` 不存在`),
+    text: text(`${quoteValue(image)} doesn’t exist`, `镜像 ${quoteValue(image)} 不存在`),
     ...(suggestion === null
       ? {}
-      : { detail: text(`Did you mean \`${suggestion}\`?`, `是不是 \`${suggestion}\`？`) }),
+      : { detail: text(`Did you mean ${quoteValue(suggestion)}?`, `是不是 ${quoteValue(suggestion)}？`) }),
     why: text(
       'The registry has no such name or tag, or the image is private. An image that you built yourself has to be pushed or loaded first.',
       '镜像仓库里没有这个名字或 tag，或者镜像不公开。自己构建的镜像，要先推送或导入节点。',
@@ -32,8 +34,8 @@ export const WORKLOAD_ROOTS = {
   }),
   'key-missing': (subject, { key }: { key: string }) => ({
     text: text(
-      `${subject.kind} ${subject.en} has no key \`${key}\``,
-      `${subject.kind} ${subject.zh} 里没有键 \`${key}\``,
+      `${subject.kind} ${subject.en} has no key ${quoteValue(key)}`,
+      `${subject.kind} ${subject.zh} 里没有键 ${quoteValue(key)}`,
     ),
     why: text(
       'The kubelet sets environment variables when it starts a container, so a missing key goes unnoticed until then.',
@@ -43,7 +45,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'cannot-start': (subject, { message }: { message: string }) => ({
     text: text(`${subject.en} can’t start as written`, `${subject.zh} 按当前配置无法启动`),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'kube-apiserver rejects a Pod that fails validation or admission. Other errors appear only when the kubelet starts the Pod.',
       '未通过字段校验或准入控制的 Pod 会被 kube-apiserver 拒绝，其他错误要到 kubelet 启动容器时才暴露。',
@@ -51,7 +53,10 @@ export const WORKLOAD_ROOTS = {
     reveal: getWarningsCommand(subject.namespaceFlag),
   }),
   'needs-variable': (subject, { variable }: { variable: string }) => ({
-    text: text(`${subject.en} needs \`${variable}\``, `${subject.zh} 缺少环境变量 \`${variable}\``),
+    text: text(
+      `${subject.en} needs ${quoteValue(variable)}`,
+      `${subject.zh} 缺少环境变量 ${quoteValue(variable)}`,
+    ),
     why: text(
       'This image refuses to start without that variable, as it does under Docker.',
       '没有这个变量，这个镜像就无法启动，用 Docker 运行也一样。',
@@ -100,7 +105,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'probe-fails': (subject, { probe, message }: { probe: keyof typeof PROBE_NAMES_ZH; message: string }) => ({
     text: text(`the ${probe} probe of ${subject.en} fails`, `${subject.zh} 的${PROBE_NAMES_ZH[probe]}失败`),
-    ...(message === '' ? {} : { detail: untranslated(message) }),
+    ...(message === '' ? {} : { detail: untranslated(quoteMessage(message)) }),
     why: text(
       'To the kubelet, a probe with a wrong port, a wrong path or too short a timeout looks like a failing application.',
       '如果探针的端口、路径写错，或者超时太短，kubelet 同样会判定应用有故障。',
@@ -124,7 +129,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'pod-failed': (subject, { reason }: { reason: string }) => ({
     text: text(`${subject.en} has failed permanently`, `${subject.zh} 已失败，不会再运行`),
-    detail: untranslated(reason),
+    detail: untranslated(quoteName(reason)),
     why: text(
       'A failed Pod or Job remains in the API, but doesn’t run again.',
       '失败的 Pod 或 Job 对象会保留，但不再运行。',
@@ -168,7 +173,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'no-matching-node': (subject, { selector }: { selector: string }) => ({
     text: text(`no node has the labels that ${subject.en} requires`, `没有节点带有 ${subject.zh} 要求的标签`),
-    ...(selector === '' ? {} : { detail: untranslated(`\`${selector}\``) }),
+    ...(selector === '' ? {} : { detail: untranslated(quoteValue(selector)) }),
     why: text(
       'A node selector or affinity only compares labels. Either a node lacks its label, or the selector is wrong.',
       '节点选择器和亲和性只比较标签。要么节点少了标签，要么选择器写错了。',
@@ -180,7 +185,7 @@ export const WORKLOAD_ROOTS = {
       `a constraint of ${subject.en} excludes the free nodes`,
       `${subject.zh} 的调度约束排除了可用的节点`,
     ),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'Required affinity, DoNotSchedule spread constraints, host ports, scheduling gates and volume limits are hard constraints. The Pod stays Pending until they’re met.',
       '硬亲和性、DoNotSchedule 分布约束、主机端口、调度门控和卷数量上限都是硬约束，不满足时 Pod 保持 Pending。',
@@ -193,10 +198,10 @@ export const WORKLOAD_ROOTS = {
   ) => ({
     text: isInstalled
       ? text(
-          `the scheduler \`${scheduler}\` doesn’t work in Vitrine`,
-          `调度器 \`${scheduler}\` 在 Vitrine 里不工作`,
+          `the scheduler ${quoteValue(scheduler)} doesn’t work in Vitrine`,
+          `调度器 ${quoteValue(scheduler)} 在 Vitrine 里不工作`,
         )
-      : text(`no scheduler is called \`${scheduler}\``, `没有名叫 \`${scheduler}\` 的调度器`),
+      : text(`no scheduler is called ${quoteValue(scheduler)}`, `没有名叫 ${quoteValue(scheduler)} 的调度器`),
     ...(isInstalled && {
       detail: text(
         'A second scheduler is installed. In a real cluster, it may schedule this Pod.',
@@ -219,7 +224,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'admission-refuses': (subject, { message }: { message: string }) => ({
     text: text(`${subject.kind} ${subject.en} doesn’t allow them`, `${subject.kind} ${subject.zh} 不允许`),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'Admission control checks new Pods against quotas, LimitRanges and policies. Running Pods aren’t affected.',
       '准入控制按配额、LimitRange 和策略检查新 Pod，运行中的 Pod 不受影响。',
@@ -260,7 +265,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl get ${subject.kubectlRef}`,
   }),
   finalizer: (subject, { finalizer }: { finalizer: string }) => ({
-    text: text(`the finalizer \`${finalizer}\` remains`, `Finalizer \`${finalizer}\` 未移除`),
+    text: text(`the finalizer ${quoteValue(finalizer)} remains`, `Finalizer ${quoteValue(finalizer)} 未移除`),
     why: text(
       'A finalizer blocks deletion until a controller has cleaned up. Without that controller, you have to remove it manually.',
       'Finalizer 会阻止删除，直到控制器完成清理。如果控制器已不存在，就需要手动移除 Finalizer。',
@@ -269,7 +274,7 @@ export const WORKLOAD_ROOTS = {
   }),
   'no-metrics': (subject, { message }: { message: string }) => ({
     text: text(`${subject.en} has no utilization metrics`, `无法计算 ${subject.zh} 的利用率`),
-    detail: untranslated(message),
+    detail: untranslated(quoteMessage(message)),
     why: text(
       'A target such as 50% means half of the request. Without a request, or without metrics-server, there’s no percentage.',
       '50% 这样的目标，指的是资源请求的一半。没写资源请求，或者没有 metrics-server，就算不出百分比。',

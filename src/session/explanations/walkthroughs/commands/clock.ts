@@ -6,6 +6,7 @@ import { text } from '../../../../simulator/localized-text.ts'
 import { milliseconds } from '../../../../simulator/micros.ts'
 import { isMessage } from '../../../../simulator/trace.ts'
 import type { ClockLane, PathClock } from '../../../protocol/command-walkthrough.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import type { Round } from '../../causality/rounds.ts'
 import type { Effect, EffectType, Group } from './effects.ts'
 import { countObjects, isNodeAction, toSingleGroup } from './effects.ts'
@@ -101,12 +102,12 @@ export function buildClock(
   const detail =
     podCount > 1
       ? text(
-          `${paths.length} components react independently to the changes to ${podCount} Pods. The clock starts with the change to Pod ${name}.`,
-          `${paths.length} 个组件各自独立地响应 ${podCount} 个 Pod 的变更。时间轴从 Pod ${name} 的变更开始。`,
+          `${paths.length} components react independently to the changes to ${podCount} Pods. The clock starts with the change to Pod ${quoteName(name)}.`,
+          `${paths.length} 个组件各自独立地响应 ${podCount} 个 Pod 的变更。时间轴从 Pod ${quoteName(name)} 的变更开始。`,
         )
       : text(
-          `The change to Pod ${name} is one write. ${paths.length} components react to it independently.`,
-          `对 Pod ${name} 的变更只是一次写入，${paths.length} 个组件各自独立地响应。`,
+          `The change to Pod ${quoteName(name)} is one write. ${paths.length} components react to it independently.`,
+          `对 Pod ${quoteName(name)} 的变更只是一次写入，${paths.length} 个组件各自独立地响应。`,
         )
   const endsAt = paths
     .flatMap(listEffects)

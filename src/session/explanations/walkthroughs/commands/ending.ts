@@ -6,6 +6,7 @@ import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { CommandSummary, PathClock } from '../../../protocol/command-walkthrough.ts'
 import type { Obstacle } from '../../../protocol/walkthrough-view.ts'
 import { groupBy } from '../../../shared/group-by.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import type { CausalIndex } from '../../causality/causal-index.ts'
 import { changesIntent } from '../../causality/references.ts'
 import type { Origin } from '../../causality/rounds.ts'
@@ -104,7 +105,9 @@ function buildObstacleRow(
     outcome === 'failed' || blocker === null ? text('No answer', '没有响应') : describeRootCause(blocker)
   const { blocked } = obstacle
   const subject =
-    blocked === null ? failure && identify(failure).subject : untranslated(`${blocked.kind} ${blocked.name}`)
+    blocked === null
+      ? failure && identify(failure).subject
+      : untranslated(`${blocked.kind} ${quoteName(blocked.name)}`)
   const full =
     subject === null ? title : text(`${subject.en}: ${title.en}`, `${subject['zh-CN']}：${title['zh-CN']}`)
   return createRow({ id, type: 'obstacle', title, text: full, at: endsAt }, () => {

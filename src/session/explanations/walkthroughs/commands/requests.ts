@@ -6,6 +6,7 @@ import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { Rejection } from '../../../protocol/command-walkthrough.ts'
 import type { ObjectReference, Obstacle } from '../../../protocol/walkthrough-view.ts'
+import { quoteMessage, quoteName } from '../../../shared/quote-value.ts'
 import { isBackground } from '../../causality/requests.ts'
 import type { ApiCall, Origin } from '../../causality/rounds.ts'
 import { statusAt } from '../../causality/rounds.ts'
@@ -13,7 +14,7 @@ import type { CommandRow, CommandStep } from './command-row.ts'
 import { createRow } from './rows.ts'
 import { createMessageStep, labelRequest } from './steps.ts'
 import type { Explanation } from './texts/format.ts'
-import { compose, pluralize, quoteMessage, shortenKind } from './texts/format.ts'
+import { compose, pluralize, shortenKind } from './texts/format.ts'
 import { CLIENT_REQUEST, describeAttempt, describeRequest, explainResponse } from './texts/messages.ts'
 
 /** `kubectl get all` sends about this many. */
@@ -35,7 +36,9 @@ export function identify({ resource, namespace, name: pathName, request, respons
   const name = pathName || String(Object(body).metadata?.name ?? '')
   const noun = kind || resource || path
   const isList = name === '' && kind !== '' && method !== 'POST'
-  const subject = isList ? text(pluralize(kind), kind) : untranslated(`${noun} ${name}`.trim())
+  const subject = isList
+    ? text(pluralize(kind), kind)
+    : untranslated(`${quoteName(noun)} ${quoteName(name)}`.trim())
   return {
     kind: noun,
     subject,
@@ -83,7 +86,7 @@ export function buildReadRow(call: ApiCall, until: number): CommandRow {
   const heading =
     method !== 'GET' && (isWrite || subresource === '')
       ? describeAttempt(call, subject)
-      : describeRequest(call, untranslated(actor), subject)
+      : describeRequest(call, untranslated(quoteName(actor)), subject)
   const unchanged = (name: string) => text(`${name} unchanged`, `${name} 没有变化`)
   const title = isNoOp
     ? unchanged(shortenKind(kind))
@@ -96,7 +99,7 @@ export function buildReadRow(call: ApiCall, until: number): CommandRow {
       type: 'read',
       title,
       text: isNoOp ? unchanged(subject.en) : heading,
-      actor: untranslated(actor),
+      actor: untranslated(quoteName(actor)),
       at: request.at,
       writes,
     },
@@ -157,7 +160,11 @@ export function listChecks(
       if (!hasRun(phase)) return { name, result: 'not-reached', note: null }
       if (name === 'authorization' && note.startsWith('may '))
         return { name, result: 'passed', note: text(note, `允许 ${note.slice('may '.length)}`) }
-      return { name, result: 'passed', note: name === 'authentication' ? untranslated(note) : PASSED }
+      return {
+        name,
+        result: 'passed',
+        note: name === 'authentication' ? untranslated(quoteName(note)) : PASSED,
+      }
     })
 }
 

@@ -4,6 +4,7 @@
 import { MONITOR_GRACE_MICROS } from '../../../../cluster/controllers/node-lifecycle/health.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
+import { quoteName } from '../../../shared/quote-value.ts'
 import type { Explanation } from '../plan.ts'
 import type { Routes, Traffic } from '../traffic.ts'
 import { isServingAll } from '../traffic.ts'
@@ -183,8 +184,8 @@ export const toleration = (
     ),
     traffic !== null && isServingAll(traffic)
       ? text(
-          `Meanwhile ${traffic.name} serves every request, because none is routed to ${node}.`,
-          `请求不再发往 ${node}，所以这期间 ${traffic.name} 的请求全部成功。`,
+          `Meanwhile ${quoteName(traffic.name)} serves every request, because none is routed to ${node}.`,
+          `请求不再发往 ${node}，所以这期间 ${quoteName(traffic.name)} 的请求全部成功。`,
         )
       : null,
   ),

@@ -4,6 +4,7 @@ import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import { describeFactBriefly } from '../../../projections/phrases/index.ts'
 import type { StepId } from '../../../protocol/creation-steps.ts'
+import { quoteMessage, quoteName } from '../../../shared/quote-value.ts'
 import type { Explanation } from '../plan.ts'
 import { areOff, joinSentences, powerOn } from './phrases.ts'
 
@@ -63,24 +64,30 @@ export const steps: Readonly<Record<StepId, (names: StepNames) => Explanation>> 
   'owner-write': ({ owner, workload, isByUser }) => ({
     heading: sends(owner, isByUser),
     detail: text(
-      `A ${owner} manages its Pods through a ${workload}.`,
-      `${owner} 通过 ${workload} 管理 Pod。`,
+      `A ${quoteName(owner)} manages its Pods through a ${quoteName(workload)}.`,
+      `${quoteName(owner)} 通过 ${quoteName(workload)} 管理 Pod。`,
     ),
   }),
   'owner-store': ({ owner }) => storesWorkload(owner),
   'owner-notify': ({ owner, isList }) => notifiesController(owner, isList),
   'owner-act': ({ owner, workload }) => ({
-    heading: text(`The ${owner} controller reconciles`, `${owner} 控制器开始调谐`),
-    detail: text(`It creates or updates a ${workload}.`, `控制器会创建或更新 ${workload}。`),
+    heading: text(`The ${quoteName(owner)} controller reconciles`, `${quoteName(owner)} 控制器开始调谐`),
+    detail: text(
+      `It creates or updates a ${quoteName(workload)}.`,
+      `控制器会创建或更新 ${quoteName(workload)}。`,
+    ),
   }),
   '1': ({ workload, isByUser }) => ({
     heading: sends(workload, isByUser),
     detail: isByUser
       ? text(
-          `Pods are rarely created directly. A ${workload} declares which should run, and its controller creates them.`,
-          `通常不直接创建 Pod，而是用 ${workload} 声明要运行哪些 Pod，再由控制器创建。`,
+          `Pods are rarely created directly. A ${quoteName(workload)} declares which should run, and its controller creates them.`,
+          `通常不直接创建 Pod，而是用 ${quoteName(workload)} 声明要运行哪些 Pod，再由控制器创建。`,
         )
-      : text(`The ${workload} declares which Pods should run.`, `${workload} 声明了要运行哪些 Pod。`),
+      : text(
+          `The ${quoteName(workload)} declares which Pods should run.`,
+          `${quoteName(workload)} 声明了要运行哪些 Pod。`,
+        ),
   }),
   '2': ({ workload }) => storesWorkload(workload),
   '3': ({ workload, isList }) => notifiesController(workload, isList),
@@ -208,8 +215,8 @@ export const syncsPod = text('syncs Pod', '同步 Pod')
 export const pulling = (image: string): Explanation => ({
   heading: text('containerd pulls the image', 'containerd 正在拉取镜像'),
   detail: text(
-    `The container starts once ${image} is on the node.`,
-    `镜像 ${image} 下载到节点后，容器才会启动。`,
+    `The container starts once ${quoteName(image)} is on the node.`,
+    `镜像 ${quoteName(image)} 下载到节点后，容器才会启动。`,
   ),
 })
 
@@ -251,7 +258,7 @@ export const commandFailed = ({
 
 /** @param nodesOff The nodes that might take the Pod if they had power. */
 export function unschedulable(message: string, nodesOff: readonly string[]): Explanation {
-  const reason = `${message.split(/\.(?: |$)/)[0]}.`
+  const reason = quoteMessage(`${message.split(/\.(?: |$)/)[0]}.`)
   const [node] = nodesOff
   const off = areOff(nodesOff)
   return {
@@ -268,8 +275,8 @@ export function unschedulable(message: string, nodesOff: readonly string[]): Exp
 export const pullFailed = (image: string): Explanation => ({
   heading: text('The image pull failed', '镜像拉取失败'),
   detail: text(
-    `containerd can’t pull ${image}. The kubelet retries with a growing delay.`,
-    `containerd 拉取不到镜像 ${image}，kubelet 会退避重试。`,
+    `containerd can’t pull ${quoteName(image)}. The kubelet retries with a growing delay.`,
+    `containerd 拉取不到镜像 ${quoteName(image)}，kubelet 会退避重试。`,
   ),
 })
 

@@ -11,6 +11,7 @@ import { explainFailure, formatFailureHeadline } from '../../../commands/rejecti
 import { parseSubject } from '../../../explanations/diagnosis/subject.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { LogLine } from '../../../protocol/log-view.ts'
+import { quoteValue } from '../../../shared/quote-value.ts'
 import type { ActionEntry } from '../action.ts'
 import type { Quote } from './message-template.ts'
 import { describeObjects } from './object-names.ts'
@@ -72,11 +73,8 @@ const MAX_QUOTED_LENGTH = 48
  * Wraps a command line in backticks and truncates it to `maxLength`. Adds the "kubectl" prefix that lesson
  * commands may omit.
  */
-export function quoteCommand(line: string, maxLength = MAX_QUOTED_LENGTH): string {
-  const normalized = line.trim().replaceAll('`', "'").replace(/\s+/g, ' ')
-  const fullCommand = withKubectlPrefix(normalized)
-  return `\`${fullCommand.length > maxLength ? `${fullCommand.slice(0, maxLength).trimEnd()}…` : fullCommand}\``
-}
+export const quoteCommand = (line: string, maxLength = MAX_QUOTED_LENGTH): string =>
+  quoteValue(withKubectlPrefix(line.trim()), maxLength)
 
 function describeAction(action: ActionEntry, writes: readonly WriteEntry[], quote: Quote): LocalizedText {
   const { name } = parseSubject(action.subject)
@@ -103,7 +101,7 @@ function describeAction(action: ActionEntry, writes: readonly WriteEntry[], quot
 /** Names the file if the line is a single word, such as an editor's `wq` or a here-document's `EOF`. */
 function describeSavedFile(action: ActionEntry): LocalizedText | null {
   const path = action.kind === 'command' && !/\s/.test(action.line) ? action.path : undefined
-  return path === undefined ? null : text(`changed \`${path}\``, `修改了 \`${path}\``)
+  return path === undefined ? null : text(`changed ${quoteValue(path)}`, `修改了 ${quoteValue(path)}`)
 }
 
 const explainAction = (action: ActionEntry): LocalizedText | null =>

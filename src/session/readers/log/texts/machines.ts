@@ -5,13 +5,15 @@ import { text } from '../../../../simulator/localized-text.ts'
 import { faultHeading } from '../../../commands/fault-messages.ts'
 import { shortPodName } from '../../../explanations/diagnosis/subject-phrase.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteValue } from '../../../shared/quote-value.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { formatCount, withOriginalMessage } from './object-names.ts'
 
 export const MACHINE_MESSAGES = {
   'went-down': {
     format: ({ name, number, t }) => {
-      const pods = number === 1 ? untranslated(`Pod \`${shortPodName(name)}\``) : formatCount(number, 'Pod')
+      const pods =
+        number === 1 ? untranslated(`Pod ${quoteValue(shortPodName(name))}`) : formatCount(number, 'Pod')
       return text(`${t('went', 'goes')} down with ${pods.en}`, `宕机，${pods['zh-CN']} 也停${t('了', '止')}`)
     },
     explanation: text(

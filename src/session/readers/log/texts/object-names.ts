@@ -6,6 +6,7 @@ import { parseSubject } from '../../../explanations/diagnosis/subject.ts'
 import { shortPodName } from '../../../explanations/diagnosis/subject-phrase.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { formatList, formatLocalizedList } from '../../../shared/names.ts'
+import { quoteMessage, quoteName, quoteValue } from '../../../shared/quote-value.ts'
 import type { MessageContext } from './message-template.ts'
 
 /** Formats a count with its noun, such as `1 node` or `3 Pods`. */
@@ -40,10 +41,10 @@ function describeObjectsOfKind(kind: string, names: readonly string[]): Localize
   const [name = ''] = names
   if (kind === '') return names.length > 3 ? formatCount(names.length, 'node', '节点') : formatList(names)
   if (names.length > 1) return formatCount(names.length, kind)
-  if (kind === 'Pod') return untranslated(`Pod \`${shortPodName(name)}\``)
+  if (kind === 'Pod') return untranslated(`Pod ${quoteValue(shortPodName(name))}`)
   // Omit the name, because its hash means nothing to the user.
   if (kind === 'ReplicaSet' && withoutHash(name) !== name) return text('a ReplicaSet', 'ReplicaSet')
-  return untranslated(`${kind} ${name}`)
+  return untranslated(`${kind} ${quoteName(name)}`)
 }
 
 /** Describes the nodes in the entries' arguments, for example `node-1` or `3 nodes`. */
@@ -56,4 +57,7 @@ export function describeNodes(entries: MessageContext['entries']): LocalizedText
 export const withOriginalMessage = (explanation: LocalizedText, message: string): LocalizedText =>
   message === ''
     ? explanation
-    : text(`${explanation.en} Its message: ${message}`, `${explanation['zh-CN']}原文：${message}`)
+    : text(
+        `${explanation.en} Its message: ${quoteMessage(message)}`,
+        `${explanation['zh-CN']}原文：${quoteMessage(message)}`,
+      )

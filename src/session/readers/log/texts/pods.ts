@@ -4,6 +4,7 @@
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../projections/phrases/phrase.ts'
+import { quoteValue } from '../../../shared/quote-value.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { describeNodes, withOriginalMessage } from './object-names.ts'
 
@@ -27,7 +28,10 @@ const READINESS_EXPLANATION = text(
 const EVICTION = text('eviction', '驱逐')
 
 const formatStubPull: MessageTemplate['format'] = ({ name, t }) =>
-  text(`${t('pulled', 'pulls')} a stub for \`${name}\``, `拉取${t('了')} \`${name}\` 的模拟程序`)
+  text(
+    `${t('pulled', 'pulls')} a stub for ${quoteValue(name)}`,
+    `拉取${t('了')} ${quoteValue(name)} 的模拟程序`,
+  )
 
 export const POD_MESSAGES = {
   scheduled: {
@@ -88,7 +92,8 @@ export const POD_MESSAGES = {
     actor: 'kubelet',
     tone: 'trouble',
     repeats: true,
-    format: ({ name, t }) => text(`${t('failed', 'fails')} to pull \`${name}\``, `拉取 \`${name}\` 失败`),
+    format: ({ name, t }) =>
+      text(`${t('failed', 'fails')} to pull ${quoteValue(name)}`, `拉取 ${quoteValue(name)} 失败`),
     shortLabel: text('failed pull', '拉取失败'),
     explanation: ({ message }) =>
       withOriginalMessage(
@@ -103,8 +108,8 @@ export const POD_MESSAGES = {
     actor: 'kubelet',
     format: ({ name, number, t }) =>
       text(
-        `${t('pulled', 'pulls')} \`${name}\` after ${number} s`,
-        `用 ${number} 秒拉取${t('了')} \`${name}\``,
+        `${t('pulled', 'pulls')} ${quoteValue(name)} after ${number} s`,
+        `用 ${number} 秒拉取${t('了')} ${quoteValue(name)}`,
       ),
     explanation: text(
       'A container can’t start until its image is on the node. Later Pods on that node don’t have to wait.',

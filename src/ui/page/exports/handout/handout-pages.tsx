@@ -3,6 +3,7 @@
 import './handout.css'
 import type { HandoutRow } from '../../../../session/protocol/handout.ts'
 import type { Caption } from '../../../../session/protocol/walkthrough-view.ts'
+import { TextWithCode } from '../../../design/sentence.tsx'
 import { useDurationFormatter } from '../../../design/time-formatters.ts'
 import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { FigureKey } from '../figure-key.tsx'
@@ -15,9 +16,9 @@ function CaptionText({ caption: { stepLabel, heading, detail, note } }: { readon
     <p className="handout-caption">
       <b>
         {stepLabel === null ? null : <span>{translate(stepLabel)} </span>}
-        {translate(heading)}
+        <TextWithCode text={translate(heading)} />
       </b>{' '}
-      {translate(detail)} {note === null ? null : translate(note)}
+      <TextWithCode text={translate(detail)} /> {note === null ? null : translate(note)}
     </p>
   )
 }
@@ -34,7 +35,8 @@ function RowFigure({ row, number, figure }: RowProps) {
   return (
     <figure className="handout-figure">
       <h2>
-        <i>{number}</i> {translate(row.title)} <small>{row.pathLabel && translate(row.pathLabel)}</small>{' '}
+        <i>{number}</i> <TextWithCode text={translate(row.title)} />{' '}
+        <small>{row.pathLabel && translate(row.pathLabel)}</small>{' '}
         <time>+{formatDuration(row.elapsedMicros)}</time>
       </h2>
       <div ref={(container) => figure && container?.replaceChildren(figure)} />

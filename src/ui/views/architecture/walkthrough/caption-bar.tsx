@@ -9,8 +9,8 @@ import type { WalkthroughAction, WalkthroughView } from '../../../../session/pro
 import { classNames } from '../../../design/class-names.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { deferred } from '../../../design/deferred.tsx'
+import { Sentence } from '../../../design/sentence.tsx'
 import { estimateTextWidth } from '../../../design/text-width.ts'
-import { WholeWords } from '../../../design/whole-words.tsx'
 import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { SaveFigure } from '../../../page/exports/save-figure.tsx'
 import { request } from '../../../store/backend.ts'
@@ -104,13 +104,13 @@ export function CaptionBar({ className, message, isBesideTimeline = false, child
         >
           <p key={key ?? heading} className="caption-heading">
             {stepLabel == null ? null : <b>{stepLabel} </b>}
-            <WholeWords>{heading}</WholeWords>
+            <Sentence text={heading} />
           </p>{' '}
           <p key={`${key ?? heading} detail`} aria-live={isPassing ? 'off' : undefined}>
-            <WholeWords>{detail}</WholeWords>{' '}
+            <Sentence text={detail} />{' '}
             {note == null ? null : (
               <em key={note}>
-                <WholeWords>{note}</WholeWords>
+                <Sentence text={note} />
               </em>
             )}
           </p>

@@ -6,6 +6,7 @@ import type { CSSProperties } from 'react'
 import { VERBS } from '../../../../session/protocol/creation-steps.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { formatClockTime } from '../../../design/format-time.ts'
+import { stripBackticks, TextWithCode } from '../../../design/sentence.tsx'
 import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { request } from '../../../store/backend.ts'
 import { prefersReducedMotion } from '../../../store/reduced-motion.ts'
@@ -104,8 +105,8 @@ function MainLine({ row }: Props) {
         <FoldButton row={row} label={title} />
       ) : (
         <>
-          <b title={row.text && translate(row.text)}>
-            {title}
+          <b title={row.text && stripBackticks(translate(row.text))}>
+            <TextWithCode text={title} />
             {row.isInferred ? (
               <span
                 className="rail-inferred"
@@ -145,7 +146,11 @@ function Details({ row }: Props) {
   const showsActor = actor != null && (path === null || type === 'path' || type === 'obstacle')
   return (
     <p ref={keepFocus} className="rail-details">
-      {showsActor ? <span>{translate(actor)}</span> : null}
+      {showsActor ? (
+        <span>
+          <TextWithCode text={translate(actor)} />
+        </span>
+      ) : null}
       {foldLabel == null ? null : <FoldButton row={row} label={translate(foldLabel)} />}
       {createdPod == null ? null : (
         <Button

@@ -2,6 +2,7 @@
 
 import './title.css'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
+import { TextWithCode } from '../../../design/sentence.tsx'
 import { WholeWords } from '../../../design/whole-words.tsx'
 import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { useHasForked } from '../../../store/explain.ts'
@@ -19,7 +20,7 @@ export function WalkthroughTitle({ as: Tag }: { readonly as: 'h1' | 'h2' | 'p' }
   return (
     <div className="walkthrough-heading">
       <Tag className="walkthrough-title" data-line={part.isLine} title={part.isLine ? title : undefined}>
-        <WholeWords>{title}</WholeWords>
+        {part.isLine ? <WholeWords>{title}</WholeWords> : <TextWithCode text={title} />}
       </Tag>
       <p aria-live="polite">{hasForked ? switchedInPast : null}</p>
     </div>

@@ -2,9 +2,11 @@
 
 import './link-commands.css'
 import type { LinkActionReport } from '../../../../../session/protocol/walkthrough-link.ts'
+import { quoteName } from '../../../../../session/shared/quote-value.ts'
 import { classNames } from '../../../../../ui/design/class-names.ts'
 import { isTable } from '../../../../../ui/design/fit-output.ts'
 import { ScrollBox } from '../../../../../ui/design/scroll-box.tsx'
+import { TextWithCode } from '../../../../../ui/design/sentence.tsx'
 import { useTexts } from '../../../../../ui/i18n/use-texts.ts'
 import { Icon } from '../../../../../ui/views/architecture/walkthrough/icon.tsx'
 import { linkCommandTexts } from './texts.ts'
@@ -25,7 +27,11 @@ export function LinkCommands({ className, actions }: Props) {
           <li key={number} data-status={status}>
             <b aria-hidden="true">{type === 'run' ? '$' : <Icon name="power" />}</b>
             <span>
-              {type === 'run' ? <code>{value}</code> : texts.powerOff(value)}{' '}
+              {type === 'run' ? (
+                <code>{value}</code>
+              ) : (
+                <TextWithCode text={texts.powerOff(quoteName(value))} />
+              )}{' '}
               {status === 'done' ? null : <em>{texts.statuses[status]}</em>}
             </span>
             {output === '' ? null : (

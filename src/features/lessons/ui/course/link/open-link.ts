@@ -2,11 +2,12 @@
 // the step at which the user pauses, so that a reload returns there.
 
 import type { LinkActionReport, WalkthroughLink } from '../../../../../session/protocol/walkthrough-link.ts'
+import { quoteName, quoteValue } from '../../../../../session/shared/quote-value.ts'
 import { loadTexts } from '../../../../../ui/i18n/load-texts.ts'
 import { START_CLUSTER } from '../../../../../ui/page/frame/page-url.ts'
 import { notifyReplayMismatch } from '../../../../../ui/page/frame/replay-notice.ts'
 import { call } from '../../../../../ui/store/backend.ts'
-import { getErrorMessage } from '../../../../../ui/store/error-message.ts'
+import { quoteError } from '../../../../../ui/store/error-message.ts'
 import { useMode } from '../../../../../ui/store/mode.ts'
 import { notify } from '../../../../../ui/store/notices.ts'
 import { useSettings } from '../../../../../ui/store/settings.ts'
@@ -53,8 +54,12 @@ function announceActions(actions: readonly LinkActionReport[]): void {
   if (actions.length === 1 && actions[0]?.output === '' && actions[0].status === 'done') return
   const texts = linkCommandTexts[useSettings.getState().language]
   const lines = actions.map(({ type, value, status, output }) => {
-    const label = type === 'run' ? `$ ${value}` : texts.powerOff(value)
-    const result = [status === 'done' ? '' : texts.statuses[status], output.split('\n')[0]].filter(Boolean)
+    const label = type === 'run' ? quoteValue(`$ ${value}`) : texts.powerOff(quoteName(value))
+    const [firstLine = ''] = output.split('\n')
+    const result = [
+      status === 'done' ? '' : texts.statuses[status],
+      firstLine && quoteValue(firstLine),
+    ].filter(Boolean)
     return result.length === 0 ? label : `${label} (${result.join(': ')})`
   })
   notify([texts.title, ...lines].join(' · '), { severity: 'info' })
@@ -78,7 +83,7 @@ async function replaySession(shared: string): Promise<boolean> {
   } catch (error) {
     const { app } = await loadTexts(useSettings.getState().language)
     await call('open', START_CLUSTER)
-    notify(app.openFailed(getErrorMessage(error)))
+    notify(app.openFailed(quoteError(error)))
     return false
   }
 }

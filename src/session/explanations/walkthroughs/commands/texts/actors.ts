@@ -2,6 +2,7 @@
 
 import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { text } from '../../../../../simulator/localized-text.ts'
+import { quoteName } from '../../../../shared/quote-value.ts'
 import { controllerName, NODE_CONTROLLER, TAINT_EVICTION_CONTROLLER } from '../../texts/phrases.ts'
 
 export const CONTROLLER_NAMES: ReadonlyMap<string, LocalizedText> = new Map([
@@ -53,4 +54,4 @@ export const CONTROLLER_NAMES: ReadonlyMap<string, LocalizedText> = new Map([
 
 /** Names the `controller` of a `reconcile` event. Other names, such as `kubelet`, are returned unchanged. */
 export const describeActor = (actor: string): LocalizedText =>
-  CONTROLLER_NAMES.get(actor) ?? text(actor, actor)
+  CONTROLLER_NAMES.get(actor) ?? text(quoteName(actor), quoteName(actor))

@@ -61,13 +61,3 @@ export function formatDuration(micros: number): LocalizedText {
   const minutes = Math.round(seconds / 60)
   return text(`${minutes} min`, `${minutes} 分钟`)
 }
-
-const MAX_MESSAGE_LENGTH = 170
-
-/** Shortens a component's message to one line. */
-export function quoteMessage(message: string): string {
-  const line = message.replace(/\s+/g, ' ').trim()
-  return line.length > MAX_MESSAGE_LENGTH
-    ? `${line.slice(0, MAX_MESSAGE_LENGTH).replace(/\s\S*$/, '')}…`
-    : line
-}

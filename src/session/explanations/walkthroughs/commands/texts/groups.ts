@@ -3,6 +3,7 @@
 import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { text } from '../../../../../simulator/localized-text.ts'
 import { seconds } from '../../../../../simulator/micros.ts'
+import { quoteName } from '../../../../shared/quote-value.ts'
 import { serviceNameOf } from '../../../causality/references.ts'
 import { joinSentences } from '../../texts/phrases.ts'
 import type { Effect, Group } from '../effects.ts'
@@ -13,7 +14,9 @@ import { formatDuration } from './format.ts'
 const MIN_SPREAD_MICROS = seconds(1)
 
 const nameMember = ({ type, round }: Effect): string =>
-  type === 'rules' ? `Service ${serviceNameOf(round)}` : `${round.object.kind} ${round.object.metadata.name}`
+  type === 'rules'
+    ? `Service ${quoteName(serviceNameOf(round))}`
+    : `${round.object.kind} ${quoteName(round.object.metadata.name)}`
 
 /** Explains the group's last member. Names it if the explanation doesn't hold for all members. */
 export function explainGroup(group: Group, explain: (member: Effect) => LocalizedText): LocalizedText {

@@ -5,12 +5,12 @@ import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { text } from '../../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../../projections/phrases/phrase.ts'
 import { listContainerStatuses } from '../../../../projections/pod-references.ts'
+import { quoteMessage, quoteName } from '../../../../shared/quote-value.ts'
 import type { Round } from '../../../causality/rounds.ts'
 import { isPodTerminal, isTerminating } from '../../../diagnosis/cluster.ts'
 import type { ChangeType } from '../change-types.ts'
 import { findExit } from '../change-types.ts'
 import { findCondition, findWaitingReason, isHelmRecord, specOf } from '../objects.ts'
-import { quoteMessage } from './format.ts'
 import { explainKind } from './kinds.ts'
 
 const STORED = text(
@@ -94,7 +94,7 @@ function explainMark({ object: { kind, metadata } }: Round): LocalizedText {
       'The orphan finalizer keeps the object until the garbage collector has removed it as the owner of its dependents.',
       '名为 orphan 的 Finalizer 会保留对象，直到垃圾回收器解除它与附属对象的关系。',
     )
-  const finalizers = metadata.finalizers?.join(', ')
+  const finalizers = metadata.finalizers?.map(quoteName).join(', ')
   return text(
     `The object stays until its finalizers (pending cleanup tasks) are removed: ${finalizers}.`,
     `对象会一直保留，直到这些 Finalizer（待完成的清理任务）全部移除：${finalizers}。`,

@@ -2,6 +2,7 @@
 
 import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { text } from '../../../../../simulator/localized-text.ts'
+import { quoteName } from '../../../../shared/quote-value.ts'
 import { isDryRun } from '../../../causality/requests.ts'
 import type { ApiCall, Round } from '../../../causality/rounds.ts'
 import { isAccepted, isFromClient } from '../../../causality/rounds.ts'
@@ -149,7 +150,7 @@ export function explainNotification(
   const name = mentionActor(actor, process)
   const { kind, metadata } = trigger.object
   const heading = compose(`kube-apiserver notifies ${name.en}`, `kube-apiserver 通知${name['zh-CN']}`)
-  const subject = `${kind} ${metadata.name}`
+  const subject = `${kind} ${quoteName(metadata.name)}`
   if (kind !== source.object.kind)
     return {
       heading,

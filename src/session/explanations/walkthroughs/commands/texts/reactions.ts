@@ -8,6 +8,7 @@ import { isMessage } from '../../../../../simulator/trace.ts'
 import { untranslated } from '../../../../projections/phrases/phrase.ts'
 import { listContainerStatuses } from '../../../../projections/pod-references.ts'
 import { formatLocalizedList, shortName } from '../../../../shared/names.ts'
+import { quoteMessage, quoteName } from '../../../../shared/quote-value.ts'
 import { listServiceRules, MAX_RULE_DELAY_MICROS } from '../../../causality/references.ts'
 import type { Recorded, Round } from '../../../causality/rounds.ts'
 import { isRemoval } from '../../../causality/rounds.ts'
@@ -18,7 +19,7 @@ import type { Effect } from '../effects.ts'
 import { isRetry } from '../effects.ts'
 import { listEndpoints } from '../objects.ts'
 import type { Explanation } from './format.ts'
-import { compose, formatDuration, mentionActor, quoteMessage } from './format.ts'
+import { compose, formatDuration, mentionActor } from './format.ts'
 import { explainFact } from './reasons/index.ts'
 
 export interface Reason extends Explanation {
@@ -57,7 +58,10 @@ export function explainDecision(effect: Effect): Reason | undefined {
   if (decision.node === null && round.object.metadata.uid !== decision.uid)
     return {
       summary: text('preempts a Pod', '抢占 Pod'),
-      heading: text(`Pod ${pod} fits only if another Pod leaves`, `只有其他 Pod 退出，Pod ${pod} 才能调度`),
+      heading: text(
+        `Pod ${quoteName(pod)} fits only if another Pod leaves`,
+        `只有其他 Pod 退出，Pod ${quoteName(pod)} 才能调度`,
+      ),
       detail: text(
         'kube-scheduler preempts Pods of lower priority to make room.',
         'kube-scheduler 抢占优先级更低的 Pod，以腾出资源。',
@@ -66,7 +70,7 @@ export function explainDecision(effect: Effect): Reason | undefined {
   if (trigger?.object.kind === 'PersistentVolumeClaim' && trigger.stored.at > decision.at)
     return {
       summary: text('volumes bound', '卷已绑定'),
-      heading: text(`The volumes of Pod ${pod} are bound`, `Pod ${pod} 的存储卷已绑定`),
+      heading: text(`The volumes of Pod ${quoteName(pod)} are bound`, `Pod ${quoteName(pod)} 的存储卷已绑定`),
       detail: text(
         `kube-scheduler was waiting for them, and now binds the Pod to ${decision.node}.`,
         `kube-scheduler 一直在等待这些存储卷，现在把 Pod 绑定到 ${decision.node}。`,
@@ -81,7 +85,7 @@ function explainScheduling(decision: Recorded<'schedule'>): Reason {
   if (node === null)
     return {
       summary: text('no node fits', '没有合适的节点'),
-      heading: text(`No node fits Pod ${pod}`, `没有节点能运行 Pod ${pod}`),
+      heading: text(`No node fits Pod ${quoteName(pod)}`, `没有节点能运行 Pod ${quoteName(pod)}`),
       detail: untranslated(quoteMessage(message.replace(/ (?:preemption:|no new claims).*/, ''))),
     }
   const { nodes, omittedCount } = toDecisionView(decision)
@@ -112,7 +116,10 @@ function explainScheduling(decision: Recorded<'schedule'>): Reason {
   }
   return {
     summary: text(`picked ${node}`, `选中 ${node}`),
-    heading: text(`kube-scheduler picks ${node} for Pod ${pod}`, `kube-scheduler 为 Pod ${pod} 选中 ${node}`),
+    heading: text(
+      `kube-scheduler picks ${node} for Pod ${quoteName(pod)}`,
+      `kube-scheduler 为 Pod ${quoteName(pod)} 选中 ${node}`,
+    ),
     detail: getDetail(),
   }
 }
@@ -151,7 +158,7 @@ export function explainKubelet(effect: Effect, trigger: Round): Reason {
   if (isTerminating(trigger.object) || isRemoval(trigger))
     return reason(
       text('stops the Pod', '停止 Pod'),
-      text(`begins to stop Pod ${name}`, `开始停止 Pod ${name}`),
+      text(`begins to stop Pod ${quoteName(name)}`, `开始停止 Pod ${quoteName(name)}`),
       hasPreStop(pod)
         ? text(
             'It runs the preStop hook before it sends the stop signal. The hook counts against the grace period.',
@@ -165,7 +172,7 @@ export function explainKubelet(effect: Effect, trigger: Round): Reason {
   if (effect.type === 'stop-signal')
     return reason(
       text('spec changed', 'spec 已修改'),
-      text(`replaces a container of Pod ${name}`, `替换 Pod ${name} 的容器`),
+      text(`replaces a container of Pod ${quoteName(name)}`, `替换 Pod ${quoteName(name)} 的容器`),
       text('The running container no longer matches the spec.', '正在运行的容器与 spec 不再一致。'),
     )
   const steps = listStartSteps(trigger, effect)
@@ -190,7 +197,7 @@ export function explainKubelet(effect: Effect, trigger: Round): Reason {
           `节点${phrases.map((phrase) => phrase['zh-CN']).join('、')}。`,
         )
   if (trigger.key !== effect.round.key) {
-    const source = `${trigger.object.kind} ${trigger.object.metadata.name}`
+    const source = `${trigger.object.kind} ${quoteName(trigger.object.metadata.name)}`
     return reason(
       text('tries again', '重试'),
       text(`finds ${source} on its next attempt`, `重试时读到了 ${source}`),
@@ -198,8 +205,16 @@ export function explainKubelet(effect: Effect, trigger: Round): Reason {
     )
   }
   return started.size > 0
-    ? reason(text('starts the Pod', '启动 Pod'), text(`starts Pod ${name}`, `启动 Pod ${name}`), detail)
-    : reason(text('syncs the Pod', '同步 Pod'), text(`works on Pod ${name}`, `处理 Pod ${name}`), detail)
+    ? reason(
+        text('starts the Pod', '启动 Pod'),
+        text(`starts Pod ${quoteName(name)}`, `启动 Pod ${quoteName(name)}`),
+        detail,
+      )
+    : reason(
+        text('syncs the Pod', '同步 Pod'),
+        text(`works on Pod ${quoteName(name)}`, `处理 Pod ${quoteName(name)}`),
+        detail,
+      )
 }
 
 export function explainNodeAction({ type, round, work, at }: Effect): Omit<Reason, 'heading'> {

@@ -5,6 +5,7 @@ import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { mapLanguages, text } from '../../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../../projections/phrases/phrase.ts'
 import { claimNamesOf } from '../../../../projections/pod-references.ts'
+import { quoteMessage, quoteName, quoteValue } from '../../../../shared/quote-value.ts'
 import type { ApiCall, Origin } from '../../../causality/rounds.ts'
 import { isAccepted, isFromClient } from '../../../causality/rounds.ts'
 import { findReadyEndpoints, findSelectedPods } from '../../../diagnosis/causes/endpoints.ts'
@@ -23,27 +24,34 @@ import type { Blocker, Verdict } from '../outcome.ts'
 import type { PendingWork } from '../pending-work.ts'
 import { isReplicated } from '../pending-work.ts'
 import type { Explanation } from './format.ts'
-import { compose, countKind, formatDuration, quoteMessage } from './format.ts'
+import { compose, countKind, formatDuration } from './format.ts'
 import { explainChange } from './meanings.ts'
 import { explainResponse } from './messages.ts'
 
-const nameOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`
+const nameOf = ({ kind, metadata }: KubeObject): string => `${kind} ${quoteName(metadata.name)}`
 
-/** The diagnosis marks up names, but a caption is plain text. */
-const toPlainText = (markup: LocalizedText): LocalizedText =>
-  mapLanguages((language) => markup[language].replace(/`|\*\*/g, ''))
+/** The diagnosis sets every value as code and some words in bold. A caption keeps only the code that it must. */
+const simplifyMarkup = (markup: LocalizedText): LocalizedText =>
+  mapLanguages((language) =>
+    markup[language].replace(/`([^`]+)`|\*\*/g, (span, value?: string) => {
+      if (value === undefined) return ''
+      return quoteName(value) === value ? value : span
+    }),
+  )
 
 function toSentence(markup: LocalizedText): LocalizedText {
-  const { en, 'zh-CN': chinese } = toPlainText(markup)
+  const { en, 'zh-CN': chinese } = simplifyMarkup(markup)
   return text(/[.?!]$/.test(en) ? en : `${en}.`, /[。？！]$/.test(chinese) ? chinese : `${chinese}。`)
 }
 
 export function describeRootCause({ root }: Blocker): LocalizedText {
-  if (root.kind !== 'admission-refuses') return toPlainText(root.text)
+  if (root.kind !== 'admission-refuses') return simplifyMarkup(root.text)
   // The diagnosis's sentence refers to the line above it.
   const { kind, name } = parseSubject(root.subject)
   const policy =
-    kind === 'Namespace' ? text('Pod Security admission', 'Pod 安全准入') : untranslated(`${kind} ${name}`)
+    kind === 'Namespace'
+      ? text('Pod Security admission', 'Pod 安全准入')
+      : untranslated(`${kind} ${quoteName(name)}`)
   return compose(`${policy.en} rejects new Pods`, `${policy['zh-CN']}拒绝了新的 Pod`)
 }
 
@@ -56,7 +64,7 @@ function describeBlocker(blocker: Blocker, workload: KubeObject | null): Localiz
   const { symptom, root, object } = blocker
   // The cause alone wouldn't say what a deletion is waiting for.
   const isStuck = symptom === root && object !== null && isTerminating(object)
-  const effect = isStuck ? describeWait({ object, awaits: 'removal' }) : toPlainText(symptom.text)
+  const effect = isStuck ? describeWait({ object, awaits: 'removal' }) : simplifyMarkup(symptom.text)
   const cause = describeRootCause(blocker)
   if (root.kind !== 'admission-refuses' || workload === null)
     return symptom === root && !isStuck
@@ -163,8 +171,8 @@ function explainWait({ object, awaits }: PendingWork, cluster: ClusterIndex): Lo
         : undefined
     return user === undefined
       ? text(
-          `It stays until its finalizers are removed: ${finalizers.join(', ')}.`,
-          `对象会一直保留，直到移除这些 Finalizer：${finalizers.join('、')}。`,
+          `It stays until its finalizers are removed: ${finalizers.map(quoteName).join(', ')}.`,
+          `对象会一直保留，直到移除这些 Finalizer：${finalizers.map(quoteName).join('、')}。`,
         )
       : text(
           `A finalizer protects the PVC as long as ${nameOf(user)} uses it. The deletion completes once no Pod does.`,
@@ -177,8 +185,8 @@ function explainWait({ object, awaits }: PendingWork, cluster: ClusterIndex): Lo
       : undefined
   if (init !== undefined)
     return text(
-      `The app containers wait for init container ${init.name}, which is still running.`,
-      `Init 容器 ${init.name} 仍在运行，应用容器还在等待。`,
+      `The app containers wait for init container ${quoteName(init.name)}, which is still running.`,
+      `Init 容器 ${quoteName(init.name)} 仍在运行，应用容器还在等待。`,
     )
   const warning = awaits === 'retry' ? undefined : cluster.findLatestWarning(object, () => true)?.message
   return warning === undefined ? undefined : untranslated(quoteMessage(warning))
@@ -189,7 +197,7 @@ function quoteError({ end, errors }: Origin): LocalizedText | null {
   if (!end?.exitCode || errors.length === 0) return null
   const lines = errors.flatMap(({ stderr }) => stderr.split('\n'))
   const message = quoteMessage(lines.find((line) => /^error/i.test(line)) ?? lines[0] ?? '')
-  return text(`The command ended with “${message}”`, `命令报错退出：${message}`)
+  return text(`The command ended with ${message}`, `命令报错退出：${message}`)
 }
 
 const CONTAINER_EFFECTS = text(
@@ -261,16 +269,16 @@ export function explainHandover(
   return {
     heading: text('A later command took over', '后续命令接手了剩余的工作'),
     detail: text(
-      `At this point, ${wait.en}. Later changes are shown under “${quoteMessage(line)}”.`,
-      `此时 ${wait['zh-CN']}。之后的变化见命令“${quoteMessage(line)}”。`,
+      `At this point, ${wait.en}. Later changes are shown under ${quoteMessage(line)}.`,
+      `此时 ${wait['zh-CN']}。之后的变化见命令 ${quoteMessage(line)}。`,
     ),
   }
 }
 
 function explainService(service: Service, cluster: ClusterIndex, detail: LocalizedText): Explanation {
-  const { name } = service.metadata
+  const name = quoteName(service.metadata.name)
   const { length } = findReadyEndpoints(cluster, service)
-  const selector = formatLabelSelector(service.spec.selector)
+  const selector = quoteValue(formatLabelSelector(service.spec.selector))
   return {
     heading: text(
       `Service ${name} has ${countOf(length, 'ready endpoint')}`,

@@ -3,8 +3,9 @@
 import type { Pod } from '../../../../../cluster/api/objects.ts'
 import { SELECTED_NODE } from '../../../../../cluster/api/volumes/objects.ts'
 import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
-import { text } from '../../../../../simulator/localized-text.ts'
+import { mapLanguages, text } from '../../../../../simulator/localized-text.ts'
 import { untranslated } from '../../../../projections/phrases/phrase.ts'
+import { quoteName } from '../../../../shared/quote-value.ts'
 import { serviceNameOf } from '../../../causality/references.ts'
 import { toWriteRecord } from '../../../causality/requests.ts'
 import type { Round } from '../../../causality/rounds.ts'
@@ -102,7 +103,7 @@ const join = (subject: LocalizedText, predicate: LocalizedText): LocalizedText =
 export function nameSubject(group: Group): LocalizedText {
   const { kind, metadata } = group.last.round.object
   const count = countObjects(group)
-  return count > 1 ? countKind(count, kind) : untranslated(`${kind} ${metadata.name}`)
+  return count > 1 ? countKind(count, kind) : untranslated(`${kind} ${quoteName(metadata.name)}`)
 }
 
 function shortenSubject(group: Group, rollouts: Rollouts): LocalizedText {
@@ -116,7 +117,7 @@ function shortenSubject(group: Group, rollouts: Rollouts): LocalizedText {
     return age === 'new' ? text(`New ${kind}`, `新 ${kind}`) : text(`Old ${kind}`, `旧 ${kind}`)
   // The order of a StatefulSet's Pods is the point of its walkthrough.
   const isOrdinal = kind === 'Pod' && object.metadata.ownerReferences?.[0]?.kind === 'StatefulSet'
-  return untranslated(isOrdinal ? `Pod ${object.metadata.name}` : kind)
+  return untranslated(isOrdinal ? `Pod ${quoteName(object.metadata.name)}` : kind)
 }
 
 export function describeGroup(
@@ -157,7 +158,9 @@ export function describeGroup(
     case 'rules': {
       const services = [...new Set(group.members.map((member) => serviceNameOf(member.round)))]
       const subject =
-        services.length > 1 ? countKind(services.length, 'Service') : untranslated(`Service ${services[0]}`)
+        services.length > 1
+          ? countKind(services.length, 'Service')
+          : untranslated(`Service ${quoteName(services[0] ?? '')}`)
       return {
         title: text('Routing rules updated', '转发规则已更新'),
         text: text(
@@ -192,7 +195,11 @@ export function describeGroup(
   }
   const change = VAGUE_TYPES.has(type) ? findChangedField(round, type) : undefined
   if (change?.before == null) return state(predicate)
-  const { field, before: from, after: to } = change
+  const field = quoteName(change.field)
+  // A translated value, such as "none", is Vitrine's own word.
+  const quote = (value: LocalizedText) =>
+    mapLanguages((language) => (value.en !== value['zh-CN'] ? value[language] : quoteName(value[language])))
+  const [from, to] = [quote(change.before), quote(change.after)]
   const described = state(
     predicate,
     text(`: ${field} ${from.en} → ${to.en}`, `：${field} ${from['zh-CN']} → ${to['zh-CN']}`),

@@ -7,6 +7,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { ClockLane, PathClock } from '../../../../../session/protocol/command-walkthrough.ts'
 import { formatTimeSpan } from '../../../../design/format-time.ts'
 import { ScrollBox } from '../../../../design/scroll-box.tsx'
+import { TextWithCode } from '../../../../design/sentence.tsx'
 import { estimateTextWidth, wrapText } from '../../../../design/text-width.ts'
 import type { Size } from '../../../../design/use-size.ts'
 import { PowerSwitch } from '../../../../drawing/diagram/power-switch.tsx'
@@ -97,7 +98,11 @@ export function ClockScene({ clock, width, height, isPresented }: Props) {
     >
       <ScrollBox as="section" className="clock-chart" aria-label={translate(clock.heading)}>
         {hasHeading ? <h2>{translate(clock.heading)}</h2> : null}
-        {isWide && !isPresented ? <p className="clock-detail">{translate(clock.detail)}</p> : null}
+        {isWide && !isPresented ? (
+          <p className="clock-detail">
+            <TextWithCode text={translate(clock.detail)} />
+          </p>
+        ) : null}
         {lanes.map((lane, index) => (
           <Fragment key={lane.actors[0]?.en}>
             {race !== null && index === 1 ? <Race race={race} scale={scale} /> : <i className="clock-gap" />}

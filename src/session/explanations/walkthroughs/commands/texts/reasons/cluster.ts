@@ -9,6 +9,7 @@ import type {
 import { text } from '../../../../../../simulator/localized-text.ts'
 import { describeFactBriefly } from '../../../../../projections/phrases/index.ts'
 import { shortName } from '../../../../../shared/names.ts'
+import { quoteName } from '../../../../../shared/quote-value.ts'
 import { countOf } from '../../../texts/phrases.ts'
 import type { Reasons } from './reason.ts'
 
@@ -69,8 +70,8 @@ export const CLUSTER_REASONS: Reasons<ClusterFact | DependentFact | NamespaceFac
     summary: text('owner deleted', '属主已删除'),
     heading: text(`The ${kind}’s owner was deleted`, `${kind} 的属主已删除`),
     detail: text(
-      `Deletion cascades from ${ownerKind} ${owner} to the objects that name it in their ownerReferences.`,
-      `这个 ${kind} 的 ownerReferences 指向 ${ownerKind} ${owner}，所以垃圾回收器将其级联删除。`,
+      `Deletion cascades from ${ownerKind} ${quoteName(owner)} to the objects that name it in their ownerReferences.`,
+      `这个 ${kind} 的 ownerReferences 指向 ${ownerKind} ${quoteName(owner)}，所以垃圾回收器将其级联删除。`,
     ),
   }),
   'end-foreground-deletion': () => ({
@@ -110,8 +111,8 @@ export const CLUSTER_REASONS: Reasons<ClusterFact | DependentFact | NamespaceFac
       return {
         summary: text('no endpoints', '没有端点'),
         heading: text(
-          `Service ${shortName(fact.service)} has no endpoints`,
-          `Service ${shortName(fact.service)} 没有端点`,
+          `Service ${quoteName(shortName(fact.service))} has no endpoints`,
+          `Service ${quoteName(shortName(fact.service))} 没有端点`,
         ),
         detail: text(
           'EndpointSlices list the IP addresses behind a Service. The controller finds none to list.',
@@ -124,8 +125,8 @@ export const CLUSTER_REASONS: Reasons<ClusterFact | DependentFact | NamespaceFac
         `${fact.ready}/${fact.endpoints} 个端点就绪`,
       ),
       heading: text(
-        `Service ${shortName(fact.service)} has ${countOf(fact.ready, 'ready endpoint')}`,
-        `Service ${shortName(fact.service)} 有 ${fact.ready} 个就绪的端点`,
+        `Service ${quoteName(shortName(fact.service))} has ${countOf(fact.ready, 'ready endpoint')}`,
+        `Service ${quoteName(shortName(fact.service))} 有 ${fact.ready} 个就绪的端点`,
       ),
       detail: text(
         'The controller lists the IP addresses behind the Service in EndpointSlices, and marks which are ready for traffic.',
@@ -153,8 +154,8 @@ export const CLUSTER_REASONS: Reasons<ClusterFact | DependentFact | NamespaceFac
     summary: describeFactBriefly(fact),
     heading: text(`The custom resource has no ${fact.kind}`, `自定义资源缺少 ${fact.kind}`),
     detail: text(
-      `The operator implements ${shortName(fact.owner)} with built-in objects, so it creates the missing ${fact.kind}.`,
-      `Operator 用内置对象实现 ${shortName(fact.owner)}，所以创建缺少的 ${fact.kind}。`,
+      `The operator implements ${quoteName(shortName(fact.owner))} with built-in objects, so it creates the missing ${fact.kind}.`,
+      `Operator 用内置对象实现 ${quoteName(shortName(fact.owner))}，所以创建缺少的 ${fact.kind}。`,
     ),
   }),
   'scale-owned': (fact) => ({

@@ -2,6 +2,7 @@
 
 import type { StorageFact } from '../../../../../../cluster/controllers/shared/controller-facts.ts'
 import { text } from '../../../../../../simulator/localized-text.ts'
+import { quoteName } from '../../../../../shared/quote-value.ts'
 import type { Reasons } from './reason.ts'
 
 export const STORAGE_REASONS: Reasons<StorageFact> = {
@@ -146,8 +147,8 @@ export const STORAGE_REASONS: Reasons<StorageFact> = {
     summary: text('PVC in use', 'PVC 仍在使用'),
     heading: text('A Pod still uses the PVC', '仍有 Pod 在使用 PVC'),
     detail: text(
-      `A finalizer keeps the PVC in Terminating while Pod ${pod} uses it.`,
-      `在 Pod ${pod} 使用期间，Finalizer 使 PVC 保持 Terminating。`,
+      `A finalizer keeps the PVC in Terminating while Pod ${quoteName(pod)} uses it.`,
+      `在 Pod ${quoteName(pod)} 使用期间，Finalizer 使 PVC 保持 Terminating。`,
     ),
   }),
   'protect-volume': () => ({
@@ -166,8 +167,8 @@ export const STORAGE_REASONS: Reasons<StorageFact> = {
     summary: text('PVC missing', '缺少 PVC'),
     heading: text('Each new Pod needs a PVC of its own', '每个新 Pod 都需要专属的 PVC'),
     detail: text(
-      `The controller creates ${claim} from the claim template.`,
-      `控制器按 PVC 模板创建 ${claim}。`,
+      `The controller creates ${quoteName(claim)} from the claim template.`,
+      `控制器按 PVC 模板创建 ${quoteName(claim)}。`,
     ),
   }),
   'set-claim-owner': () => ({

@@ -3,6 +3,7 @@
 import type { WorkloadFact } from '../../../../../../cluster/controllers/shared/controller-facts.ts'
 import { text } from '../../../../../../simulator/localized-text.ts'
 import { describeFactBriefly } from '../../../../../projections/phrases/index.ts'
+import { quoteName } from '../../../../../shared/quote-value.ts'
 import { countOf } from '../../../texts/phrases.ts'
 import type { DeploymentFact } from './deployments.ts'
 import type { Reasons } from './reason.ts'
@@ -40,8 +41,8 @@ export const WORKLOAD_REASONS: Reasons<Exclude<WorkloadFact, DeploymentFact>> = 
         return {
           summary: text(`${countOf(fact.pods.length, 'Pod')} to create`, `需创建 ${fact.pods.length} 个 Pod`),
           heading: text(
-            `The StatefulSet is missing ${fact.pods.length === 1 ? fact.pods[0] : countOf(fact.pods.length, 'Pod')}`,
-            `StatefulSet 缺少 ${fact.pods.length === 1 ? fact.pods[0] : `${fact.pods.length} 个 Pod`}`,
+            `The StatefulSet is missing ${fact.pods.length === 1 ? quoteName(fact.pods[0] ?? '') : countOf(fact.pods.length, 'Pod')}`,
+            `StatefulSet 缺少 ${fact.pods.length === 1 ? quoteName(fact.pods[0] ?? '') : `${fact.pods.length} 个 Pod`}`,
           ),
           detail: text(
             'Each replica has a fixed, numbered name. By default, a Pod is created once those before it are ready.',
@@ -65,8 +66,8 @@ export const WORKLOAD_REASONS: Reasons<Exclude<WorkloadFact, DeploymentFact>> = 
         return {
           summary: text('surplus Pods', '有多余的 Pod'),
           heading: text(
-            `The StatefulSet no longer needs ${fact.pods[0]}`,
-            `StatefulSet 不再需要 ${fact.pods[0]}`,
+            `The StatefulSet no longer needs ${quoteName(fact.pods[0] ?? '')}`,
+            `StatefulSet 不再需要 ${quoteName(fact.pods[0] ?? '')}`,
           ),
           detail: text(
             'By default, Pods are deleted one at a time, from the highest number down, and any PVCs are kept.',
@@ -76,7 +77,10 @@ export const WORKLOAD_REASONS: Reasons<Exclude<WorkloadFact, DeploymentFact>> = 
       case 'update':
         return {
           summary: text('outdated Pod', 'Pod 不是最新版本'),
-          heading: text(`Pod ${fact.pods[0]} uses an old template`, `${fact.pods[0]} 仍在使用旧模板`),
+          heading: text(
+            `Pod ${quoteName(fact.pods[0] ?? '')} uses an old template`,
+            `${quoteName(fact.pods[0] ?? '')} 仍在使用旧模板`,
+          ),
           detail: text(
             'A rolling update deletes and recreates the Pods one at a time, from the highest number down.',
             '滚动更新按序号从大到小，逐个删除并重建 Pod。',
@@ -85,7 +89,10 @@ export const WORKLOAD_REASONS: Reasons<Exclude<WorkloadFact, DeploymentFact>> = 
       case 'terminated':
         return {
           summary: text('Pod terminated', 'Pod 已结束'),
-          heading: text(`Pod ${fact.pods[0]} has terminated`, `${fact.pods[0]} 已结束运行`),
+          heading: text(
+            `Pod ${quoteName(fact.pods[0] ?? '')} has terminated`,
+            `${quoteName(fact.pods[0] ?? '')} 已结束运行`,
+          ),
           detail: text(
             'The controller deletes the Pod, because its replacement needs the same name.',
             '因为新 Pod 要使用相同的名称，控制器先删除这个 Pod。',
