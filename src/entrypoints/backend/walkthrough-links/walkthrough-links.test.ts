@@ -101,7 +101,7 @@ describe('opening a link', () => {
 
   test.each(sampleRows(['0', '-1', '2x'], 3))('step=%s plays from the start', async (step) => {
     const { report } = await openLink({ actions: [SCALE], step })
-    expect(report).toMatchObject({ isAtStep: false, error: { en: expect.stringContaining(`“${step}”`) } })
+    expect(report).toMatchObject({ isAtStep: false, error: { en: expect.stringContaining(`“\`${step}\`”`) } })
   })
 
   test('reports the output of a line that fails or has no walkthrough', async () => {

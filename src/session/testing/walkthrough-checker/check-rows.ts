@@ -26,9 +26,18 @@ function parseSentence(sentence: string) {
     isSubject: ({ object: { kind, metadata } }: Change): boolean =>
       isCounted
         ? [kind, `${kind}s`, `${kind}es`, kind.replace(/y$/, 'ies')].includes(second)
-        : kind === first && metadata.name === second,
+        : kind === first && second === abbreviate(metadata.name),
   }
 }
+
+/** A row shows at most 60 characters of a name. */
+const abbreviate = (name: string): string => (name.length > 60 ? `${name.slice(0, 60)}…` : name)
+
+/** Returns the row as it reads on the page, where backticks only select the font. */
+const withoutMarkup = ({ text, ...row }: CommandRow): CommandRow => ({
+  ...row,
+  text: { en: text.en.replaceAll('`', ''), 'zh-CN': text['zh-CN'].replaceAll('`', '') },
+})
 
 function* checkChinese({ text }: CommandRow, ...parts: readonly string[]): Generator<string> {
   const normalize = (part: string): string =>
@@ -147,7 +156,10 @@ function* checkRequestRow(row: CommandRow, { trace, command }: Evidence): Genera
   if (request === undefined || (request.lineage.command ?? command) !== command)
     return yield 'is not a request of the command'
   if (request.changes.length > 0) yield 'hides a stored change'
-  const parts = [request.name, ...(row.type === 'obstacle' ? [String(request.response?.status)] : [])]
+  const parts = [
+    abbreviate(request.name),
+    ...(row.type === 'obstacle' ? [String(request.response?.status)] : []),
+  ]
   for (const part of parts) if (!row.text.en.includes(part)) yield `lacks "${part}"`
   yield* checkChinese(row, ...parts)
 }
@@ -198,7 +210,8 @@ export function* checkRows(evidence: Evidence): Generator<string> {
   const rows = openRows(walkthrough.rows)
   const ids = new Set<string>()
   for (const row of rows) {
-    for (const violation of checkRow(row, evidence)) yield `row "${row.text.en}" (${row.id}) ${violation}`
+    for (const violation of checkRow(withoutMarkup(row), evidence))
+      yield `row "${row.text.en}" (${row.id}) ${violation}`
     for (const id of [`row ${row.id}`, ...row.steps.map((step) => `step ${step.id}`)]) {
       if (ids.has(id)) yield `${id} occurs twice`
       ids.add(id)

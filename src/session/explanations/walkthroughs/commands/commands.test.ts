@@ -222,9 +222,9 @@ test('a change to a list accounts for the items that stay', () => {
   )
   expect(texts).toEqual([
     'Node node-1: taints none → a:NoSchedule',
-    'Node node-1: taints 1 → 2 (+a:PreferNoSchedule)',
-    'Node node-1: taints 2 → 3 (+b:NoSchedule)',
-    'Node node-1: taints 3 → 2 (−a:PreferNoSchedule)',
+    'Node node-1: taints 1 → `2 (+a:PreferNoSchedule)`',
+    'Node node-1: taints 2 → `3 (+b:NoSchedule)`',
+    'Node node-1: taints 3 → `2 (−a:PreferNoSchedule)`',
   ])
   expect(listFalseClaims()).toEqual([])
 })
