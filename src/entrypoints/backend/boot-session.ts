@@ -1,8 +1,7 @@
-// Boots a scenario's cluster. This file imports no playback, lesson or frame code, so that the worker can boot the
-// start page's cluster while that code downloads.
+// Boots a scenario's cluster. This file imports no playback, lesson or frame code, so that the worker can boot a
+// cluster while that code downloads.
 
 import { clearSharedStoreCaches } from '../../cluster/etcd/mvcc/index.ts'
-import { START_SCENARIO } from '../../session/protocol/walkthrough-link.ts'
 import type { SessionOptions } from '../../session/session.ts'
 import { Session } from '../../session/session.ts'
 import { createWorld } from '../../session/world.ts'
@@ -22,15 +21,15 @@ export function bootSession(
   return new Session({ ...options, world })
 }
 
-/** True if the options of an `open` call, which may be invalid, select the start page's cluster with no overrides. */
-export function isStartCluster(options: unknown): boolean {
+/** True if the options of an `open` call, which may be invalid, select a built-in cluster without its lesson or overrides. */
+export function canBootEarly(options: unknown): boolean {
   const { scenario, free, ...overrides } = Object(options)
-  return scenario === START_SCENARIO && free === true && Object.keys(overrides).length === 0
+  return typeof scenario === 'string' && free === true && Object.keys(overrides).length === 0
 }
 
 /** The scenario must use no lazy module, because nothing repeats the boot after a miss. */
-export async function bootStartCluster(settings: WorldSettings): Promise<Session> {
-  await loadScenarios([START_SCENARIO])
-  const scenario = findScenario(START_SCENARIO)
+export async function bootEarly(name: string, settings: WorldSettings): Promise<Session> {
+  await loadScenarios([name])
+  const scenario = findScenario(name)
   return bootSession({ scenario, seed: scenario.seed, skipsBootCheckpoints: true }, settings)
 }

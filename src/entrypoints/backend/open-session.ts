@@ -20,7 +20,7 @@ import { computeBootTime } from '../../session/session.ts'
 import type { LinkOpenOptions, SharedSession } from '../../session/share-links/write-link.ts'
 import { hasCompressedLink } from '../../session/share-links/write-link.ts'
 import type { WorldSettings } from './backend-options.ts'
-import { bootSession, isStartCluster } from './boot-session.ts'
+import { bootSession, canBootEarly } from './boot-session.ts'
 import { findScenario, loadScenarios } from './built-in-scenarios.ts'
 import { getModule } from './load-modules.ts'
 import type { StartCluster } from './walkthrough-links/share-walkthrough.ts'
@@ -48,7 +48,7 @@ interface OpenResult extends OpenedSession {
 interface OpenContext {
   readonly world: WorldSettings
   readonly onOpening: (fraction: number) => void
-  readonly startCluster?: Session | undefined
+  readonly earlySession?: Session | undefined
 }
 
 const readLink = (link: string): SharedSession =>
@@ -76,7 +76,7 @@ export function loadScenariosToOpen({ scenario, shared, history }: Partial<OpenO
  * null
  */
 export function openScenario(
-  { world, onOpening, startCluster }: OpenContext,
+  { world, onOpening, earlySession }: OpenContext,
   options: OpenOptions,
   attached: AttachedHistory | null,
 ): OpenResult {
@@ -108,7 +108,7 @@ export function openScenario(
     ...(startsAt === undefined ? {} : { startsAt }),
     onOpenProgress: onOpening,
   }
-  const bootedSession = isStartCluster(options) ? startCluster : undefined
+  const bootedSession = canBootEarly(options) ? earlySession : undefined
   const isOwn = shared === null || options.isOwn === true
   const startSession = (): LessonSession => {
     const session = bootedSession ?? bootSession(sessionOptions, world, bootTime)

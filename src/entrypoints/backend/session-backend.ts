@@ -66,8 +66,8 @@ const MAX_EVENTS_PER_UPDATE = 2_000
 type Handlers = { readonly [Name in CallName]: (...args: CallArguments<Name>) => CallResult<Name> }
 
 export class SessionBackend {
-  /** The result of `bootStartCluster`, which the next `open` call uses or discards. */
-  startCluster: Session | undefined
+  /** The result of `bootEarly`, which the next `open` call uses or discards. */
+  earlySession: Session | undefined
   private readonly onOpening: (fraction: number) => void
   private readonly world: WorldSettings
   private readonly remote: RemoteCluster | null
@@ -488,9 +488,9 @@ export class SessionBackend {
   }
 
   private open(options: OpenOptions): CallResult<'open'> {
-    const { world, onOpening, attached, startCluster } = this
-    this.startCluster = undefined
-    const context = { world, onOpening, startCluster }
+    const { world, onOpening, attached, earlySession } = this
+    this.earlySession = undefined
+    const context = { world, onOpening, earlySession }
     const { mode, autoplay, replayResult, walkthrough, ...openedSession } =
       options.exercise === undefined
         ? openScenario(context, attached?.options ?? options, attached?.history ?? null)

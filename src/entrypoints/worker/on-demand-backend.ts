@@ -9,7 +9,7 @@ import { isSimpleValidCall } from '../../session/input/simple-calls.ts'
 import type { CallArguments, CallName, CallResult, OpenOptions } from '../../session/protocol/calls.ts'
 import { WITHDRAWN } from '../../session/protocol/calls.ts'
 import type { BackendOptions } from '../backend/backend-options.ts'
-import { bootStartCluster, isStartCluster } from '../backend/boot-session.ts'
+import { bootEarly, canBootEarly } from '../backend/boot-session.ts'
 import { loadScenarios } from '../backend/built-in-scenarios.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import type { Download } from '../backend/load-modules.ts'
@@ -109,10 +109,13 @@ export class OnDemandBackend {
     if (NAVIGATION_CALLS.includes(name)) this.abortWaiting((action) => action !== undefined)
     // A remote cluster changes the session outside of any operation, where a miss couldn't be undone.
     if (name === 'open' && 'attached' in Object(args[0])) await this.download(() => loadModules(ALL_MODULES))
-    if (this.backend === undefined && name === 'open' && isStartCluster(args[0])) {
+    if (this.backend === undefined && name === 'open' && canBootEarly(args[0])) {
       // The download must start first, because the boot blocks this thread.
-      const [backend, session] = await Promise.all([this.loadBackend(), bootStartCluster(this.options)])
-      backend.startCluster = session
+      const [backend, session] = await Promise.all([
+        this.loadBackend(),
+        bootEarly(Object(args[0]).scenario, this.options),
+      ])
+      backend.earlySession = session
     }
     await this.download(() =>
       Promise.all([
