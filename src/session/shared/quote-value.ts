@@ -15,7 +15,8 @@ export const formatCodePoint = (character: string): string =>
 export const revealHiddenCharacters = (text: string): string =>
   text.replace(HIDDEN_CHARACTERS, (character) => `<${formatCodePoint(character)}>`)
 
-function shorten(line: string, maxLength: number): string {
+/** For a place that sets the value as code itself. */
+export function shortenValue(line: string, maxLength = MAX_VALUE_LENGTH): string {
   if (line.length <= maxLength) return line
   // The cut may have split a surrogate pair.
   return `${line
@@ -27,7 +28,7 @@ function shorten(line: string, maxLength: number): string {
 /** Returns exactly one code span, on one line. A backtick would end the span, so it becomes an apostrophe. */
 export function quoteValue(value: string, maxLength = MAX_VALUE_LENGTH): string {
   const line = revealHiddenCharacters(value.replace(/\s+/g, ' ').trim()).replaceAll('`', "'")
-  return `\`${shorten(line, maxLength) || '""'}\``
+  return `\`${shortenValue(line, maxLength) || '""'}\``
 }
 
 export const quoteMessage = (message: string): string => quoteValue(message, MAX_MESSAGE_LENGTH)

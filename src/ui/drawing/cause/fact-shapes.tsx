@@ -3,6 +3,7 @@
 
 import type { ReactNode } from 'react'
 import type { Conflict, Fact, FactText } from '../../../session/protocol/views.ts'
+import { shortenValue } from '../../../session/shared/quote-value.ts'
 import { joinWithWordBreaks } from '../../design/word-breaks.tsx'
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { KindIcon } from '../shapes/kind-icon.tsx'
@@ -17,7 +18,7 @@ const addBreaks = (name: string) =>
 
 export function FactLabel({ text }: { readonly text: FactText }) {
   const translate = useTranslate()
-  return typeof text === 'string' ? <code>{addBreaks(text)}</code> : translate(text)
+  return typeof text === 'string' ? <code>{addBreaks(shortenValue(text))}</code> : translate(text)
 }
 
 const Title = ({ icon, name }: { readonly icon?: string | undefined; readonly name: string }) => (

@@ -8,6 +8,7 @@ import { useVisibleStop } from '../../course/learning-path/current-stop.ts'
 import { getActivityParams, usePathUrl } from '../../course/learning-path/path-urls.ts'
 import { Button, ButtonLink } from '../../design/controls/button.tsx'
 import { deferred } from '../../design/deferred.tsx'
+import { WholeWords } from '../../design/whole-words.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { closeDialog, openDialog, useMode } from '../../store/mode.ts'
 import { useView } from '../../store/view.ts'
@@ -43,7 +44,7 @@ export function SourceLabel({ isCompact = false }: { readonly isCompact?: boolea
       ) : (
         <>
           <div>
-            <b>{title}</b> {about}
+            <b>{title}</b> <WholeWords>{about}</WholeWords>
           </div>
           {hasCommands ? renderOpener(texts.showCommands) : null}
           {stop === undefined || isEmbedded ? null : (
