@@ -57,7 +57,7 @@ export class FieldPath {
   toString(): string {
     if (this === FieldPath.EMPTY) return '<nil>'
     const prefix = this.parent === FieldPath.EMPTY ? '' : (this.parent?.toString() ?? '')
-    if (this.isKey) return `${prefix}[${this.segment}]`
+    if (this.isKey || (this.parent === undefined && this.segment === '')) return `${prefix}[${this.segment}]`
     return prefix === '' ? String(this.segment) : `${prefix}.${this.segment}`
   }
 }

@@ -7,6 +7,7 @@ import { shallowCopy, shallowMerge } from '../../../simulator/json.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import { randomSuffix } from '../../api/names.ts'
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../api/objects.ts'
+import { projectsServiceAccountToken, referencesSecrets } from '../../api/pod-object-references.ts'
 import { SERVICE_ACCOUNT_PATH, TOKEN_VOLUME_PREFIX } from '../../api/service-account.ts'
 import { isMirrorPod } from '../../api/static-pods.ts'
 import { forbiddenRequest } from '../../api/status.ts'
@@ -27,7 +28,11 @@ export const serviceAccount: AdmissionPlugin = {
       : { kind: 'serviceaccounts', key: `${request.namespace}/${accountNameOf(request.object as Pod)}` },
   mutate(request, lookup, { random }) {
     const pod = request.object as Pod
-    if (isMirrorPod(pod)) return allowMutated(pod, '')
+    if (isMirrorPod(pod)) {
+      const violation = findMirrorPodViolation(pod)
+      if (violation === undefined) return allowMutated(pod, '')
+      return denied(forbiddenRequest(request.definition, request.name, `a mirror pod may not ${violation}`))
+    }
     const serviceAccountName = accountNameOf(pod)
     const account = lookup.ok ? (lookup.value as ServiceAccount | null) : null
     if (account === null) {
@@ -46,6 +51,13 @@ export const serviceAccount: AdmissionPlugin = {
     mountToken(spec, `${TOKEN_VOLUME_PREFIX}${suffix}`)
     return allowMutated(object, `set serviceAccountName ${serviceAccountName} and mounted its token`)
   },
+}
+
+/** A kubelet may read the credentials that its Pods refer to, so a Pod that it creates may refer to none. */
+function findMirrorPodViolation(pod: Pod): string | undefined {
+  if ((pod.spec.serviceAccountName ?? '') !== '') return 'reference service accounts'
+  if (referencesSecrets(pod)) return 'reference secrets'
+  return projectsServiceAccountToken(pod) ? 'use ServiceAccountToken volume projections' : undefined
 }
 
 function accountNameOf({ spec }: Pod): string {

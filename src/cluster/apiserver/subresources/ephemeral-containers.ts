@@ -4,7 +4,8 @@
 import { semanticEqual } from '../../../simulator/json.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
-import { duplicate, forbidden, notFound, required } from '../../api/schema/field-errors.ts'
+import { duplicate, FieldPath, forbidden, notFound, required } from '../../api/schema/field-errors.ts'
+import { isMirrorPod } from '../../api/static-pods.ts'
 import { invalidObject } from '../../api/status.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
@@ -20,7 +21,9 @@ export function withEphemeralContainers(
   current: KubeObject,
 ): KubeObject {
   const [pod, old] = [submitted as Pod, current as Pod]
-  const errors = validateEphemeralContainersUpdate(pod, old)
+  const errors = isMirrorPod(old)
+    ? [forbidden(FieldPath.root(''), 'static pods do not support ephemeral containers')]
+    : validateEphemeralContainersUpdate(pod, old)
   if (errors.length > 0) return reject(invalidObject(call.definition, call.route.name, errors))
   const { ephemeralContainers: containers } = pod.spec
   return {

@@ -3,6 +3,7 @@
 import type { Pod } from '../../../api/objects.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { forbidden } from '../../../api/schema/field-errors.ts'
+import { MIRROR_POD_ANNOTATION } from '../../../api/static-pods.ts'
 import {
   validatePodAnnotations,
   validatePodSpecUpdate,
@@ -19,9 +20,11 @@ export const podValidation: Partial<KindValidation<Pod>> = {
   validateUpdate: (pod, old) => [
     ...validateAnnotations(pod, old),
     ...validateProfilesUpdate(pod, old),
+    ...validateMirrorUpdate(pod, old),
     ...validatePodSpecUpdate(pod, old),
   ],
-  validateStatusUpdate: (pod, old) => validatePodStatusUpdate(pod, old),
+  validateStatusUpdate: (pod, old) =>
+    validatePodStatusUpdate(pod, old).concat(validateMirrorUpdate(pod, old)),
 }
 
 // cache: specs that were valid after admission.
@@ -39,6 +42,13 @@ function validateAnnotations({ metadata, spec }: Pod, old?: Pod): readonly Field
   const { annotations } = metadata
   if (annotations === undefined || annotations === old?.metadata.annotations) return NO_ERRORS
   return validatePodAnnotations(annotations, spec, METADATA.child('annotations'))
+}
+
+function validateMirrorUpdate(pod: Pod, old: Pod): readonly FieldError[] {
+  const oldValue = old.metadata.annotations?.[MIRROR_POD_ANNOTATION]
+  if (pod.metadata.annotations?.[MIRROR_POD_ANNOTATION] === oldValue) return NO_ERRORS
+  const detail = `may not ${oldValue === undefined ? 'add' : 'remove or update'} mirror pod annotation`
+  return [forbidden(METADATA.child('annotations').key(MIRROR_POD_ANNOTATION), detail)]
 }
 
 function validateNewSpec(pod: Pod): readonly FieldError[] {

@@ -9,6 +9,7 @@ import type { Context } from '../../../../simulator/process.ts'
 import { formatQuantity, mustParseQuantity, unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Pod, PodCondition } from '../../../api/objects.ts'
 import { findToleration } from '../../../api/selectors/tolerations.ts'
+import { isStaticPod } from '../../../api/static-pods.ts'
 import { usageAt } from '../../../images/index.ts'
 import type { DiskUsage } from '../../disk.ts'
 import { totalDiskUsage } from '../../disk.ts'
@@ -52,7 +53,7 @@ const PRESSURE_TRANSITION_PERIOD = seconds(300)
 const LOG_BYTES = 24 * 1024
 /** A hard threshold overrides the Pod's own grace period, because the node can't wait. */
 const IMMEDIATE_EVICTION_GRACE_SECONDS = 1
-/** Pods of this priority and above are critical, and never evicted. */
+/** Static Pods and Pods of this priority and above are critical, and never evicted. */
 const CRITICAL_PRIORITY = 2_000_000_000
 
 /** Runs one eviction check. */
@@ -161,7 +162,7 @@ function getContainerUsage(
 }
 
 const priorityOf = (pod: Pod): number => pod.spec.priority ?? 0
-const isCritical = (pod: Pod): boolean => priorityOf(pod) >= CRITICAL_PRIORITY
+const isCritical = (pod: Pod): boolean => isStaticPod(pod) || priorityOf(pod) >= CRITICAL_PRIORITY
 
 function evictForPressure(
   state: KubeletState,
@@ -214,7 +215,7 @@ const formatBinaryQuantity = (bytes: number): string =>
 export function enforceDiskLimits(state: KubeletState, context: Context, runner: KubeletRunner): void {
   for (const [uid, usage] of getDiskUsageByPod(context)) {
     const worker = state.workers.get(uid)
-    if (worker?.workState !== 'sync') continue
+    if (worker?.workState !== 'sync' || isCritical(worker.pod)) continue
     const message = checkStorageLimits(worker.pod, usage)
     if (message !== '') evict(state, worker, message, context, runner)
   }

@@ -4,6 +4,7 @@
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { baseName, parentOf } from '../../../../linux/files/files.ts'
 import type { JsonObject } from '../../../../simulator/json.ts'
+import { deepEqual } from '../../../../simulator/json.ts'
 import { seconds } from '../../../../simulator/micros.ts'
 import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import type { Context } from '../../../../simulator/process.ts'
@@ -11,6 +12,7 @@ import type { Task } from '../../../../simulator/task.ts'
 import { hashText } from '../../../api/formats/hash-text.ts'
 import type { Node, Pod } from '../../../api/objects.ts'
 import { asApiObject, asResourceVersion, asUid } from '../../../api/objects.ts'
+import { findReferencedResource } from '../../../api/pod-object-references.ts'
 import { PODS } from '../../../api/resources.ts'
 import { decode } from '../../../api/schema/decode.ts'
 import {
@@ -41,6 +43,9 @@ const RETRYABLE_CODES: readonly (number | undefined)[] = [0, 403, 404, 500, 503,
 
 /** A static Pod's UID has 32 hexadecimal digits, in blocks of eight. */
 const UID_HASH_BLOCKS = 4
+
+/** A static Pod can't move to another node, so no taint should evict it. */
+const NO_EXECUTE_TOLERATION = Object.freeze({ operator: 'Exists', effect: 'NoExecute' })
 
 export interface MirrorPodError {
   readonly operation: 'creating' | 'deleting'
@@ -108,7 +113,7 @@ function readManifestPods(state: KubeletState, mirrors: readonly Pod[], context:
   for (const { path, entry } of manifestFiles.sort((a, b) => a.entry.at - b.entry.at)) {
     const podOrError = decodeStaticPod(entry.document, path, state.nodeName, context)
     if (typeof podOrError === 'string') {
-      const text = `"Could not process manifest file" err=${JSON.stringify(`${path}: ${podOrError}`)} path="${path}"`
+      const text = `"Could not process manifest file" err=${JSON.stringify(podOrError)} path="${path}"`
       writeJournal(state, { severity: 'E', sourceLocation: 'file.go:187', text }, context)
       continue
     }
@@ -125,11 +130,15 @@ function decodeStaticPod(
   node: string,
   context: Context,
 ): Pod | string {
-  const parseError = (cause: string): string => `couldn't parse as pod(${cause}), please check config file`
+  const parseError = (cause: string): string =>
+    `${path}: couldn't parse as pod(${cause}), please check config file`
   if (document === undefined) return parseError("Object 'Kind' is missing in the file")
   const decoded = decode(podKind.kind, document)
   if ('error' in decoded) return parseError(decoded.error)
   const { metadata: manifestMetadata, spec } = asApiObject<Partial<Pod>>(decoded.object)
+  if ((manifestMetadata?.name ?? '') === '') return 'invalid pod: name is needed for the pod'
+  const otherTolerations =
+    spec?.tolerations?.filter((other) => !deepEqual(other, NO_EXECUTE_TOLERATION)) ?? []
   // The hash is the Pod's UID, so any edit of the manifest replaces the Pod.
   const hash = hashText(node + path + JSON.stringify(document), UID_HASH_BLOCKS)
   const configAnnotations = {
@@ -144,7 +153,7 @@ function decodeStaticPod(
     metadata: {
       namespace: 'default',
       ...manifestMetadata,
-      name: `${manifestMetadata?.name ?? ''}-${node}`,
+      name: `${manifestMetadata?.name}-${node}`,
       uid: asUid(hash),
       resourceVersion: asResourceVersion(''),
       creationTimestamp: formatTime(context.clock),
@@ -154,14 +163,14 @@ function decodeStaticPod(
       containers: [],
       ...spec,
       nodeName: node,
-      // A static Pod can't move to another node, so no taint should evict it.
-      tolerations: [...(spec?.tolerations ?? []), { operator: 'Exists', effect: 'NoExecute' }],
+      tolerations: [...otherTolerations, NO_EXECUTE_TOLERATION],
     },
   })
   const errors = podKind.validate(pod)
-  return errors.length === 0
-    ? pod
-    : `invalid pod: [${errors.map(({ field, body }) => `${field}: ${body}`).join(' ')}]`
+  if (errors.length > 0)
+    return `invalid pod: [${errors.map(({ field, body }) => `${field}: ${body}`).join(' ')}]`
+  const resource = findReferencedResource(pod)
+  return resource === undefined ? pod : `static pods may not reference ${resource}`
 }
 
 /** Handles an informer event for a mirror Pod. Changes to a mirror never affect the static Pod's spec. */
