@@ -1,5 +1,5 @@
-// The flags that the control plane components accept, as of Kubernetes 1.35 and etcd 3.6. An unknown flag
-// makes a component exit immediately.
+// The flags that the control plane components and the kubelet accept, as of Kubernetes 1.35 and etcd 3.6. An
+// unknown flag makes a component exit immediately.
 
 const splitNames = (text: string): readonly string[] => text.trim().split(/\s+/)
 
@@ -7,7 +7,8 @@ const COMMON_FLAGS = splitNames(`
   allow-metric-labels allow-metric-labels-manifest authentication-token-webhook-cache-ttl
   authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl bind-address cert-dir client-ca-file
   contention-profiling disable-http2-serving disabled-metrics emulated-version feature-gates h help
-  http2-max-streams-per-connection log-flush-frequency log-text-info-buffer-size log-text-split-stream logging-format
+  http2-max-streams-per-connection log-flush-frequency log-json-info-buffer-size log-json-split-stream
+  log-text-info-buffer-size log-text-split-stream logging-format
   min-compatibility-version permit-address-sharing permit-port-sharing profiling requestheader-allowed-names
   requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers requestheader-uid-headers
   requestheader-username-headers secure-port show-hidden-metrics-for-version tls-cert-file tls-cipher-suites tls-min-version
@@ -65,7 +66,7 @@ const CONTROLLER_MANAGER_FLAGS = splitNames(`
   concurrent-disruption-syncs concurrent-endpoint-syncs concurrent-ephemeralvolume-syncs concurrent-gc-syncs
   concurrent-horizontal-pod-autoscaler-syncs concurrent-job-syncs concurrent-namespace-syncs concurrent-rc-syncs
   concurrent-replicaset-syncs concurrent-resource-quota-syncs concurrent-resourceclaim-syncs concurrent-service-endpoint-syncs
-  concurrent-serviceaccount-token-syncs concurrent-statefulset-syncs concurrent-ttl-after-finished-syncs
+  concurrent-service-syncs concurrent-serviceaccount-token-syncs concurrent-statefulset-syncs concurrent-ttl-after-finished-syncs
   concurrent-validating-admission-policy-status-syncs configure-cloud-routes controller-shutdown-timeout
   controller-start-interval controllers disable-attach-detach-reconcile-sync disable-force-detach-on-timeout
   enable-dynamic-provisioning enable-garbage-collector enable-hostpath-provisioner enable-leader-migration
@@ -111,6 +112,39 @@ export const COMPONENT_FLAGS: ReadonlyMap<string, ReadonlySet<string>> = new Map
   ['etcd', new Set(ETCD_FLAGS)],
   ['kube-scheduler', new Set([...COMMON_FLAGS, ...API_CLIENT_FLAGS, ...SCHEDULER_FLAGS])],
 ])
+
+/** The flags in the help of kubelet 1.34, without `--pod-infra-container-image`, which 1.35 has removed. */
+export const KUBELET_FLAGS: ReadonlySet<string> = new Set(
+  splitNames(`
+  address allowed-unsafe-sysctls anonymous-auth application-metrics-count-limit authentication-token-webhook
+  authentication-token-webhook-cache-ttl authorization-mode authorization-webhook-cache-authorized-ttl
+  authorization-webhook-cache-unauthorized-ttl boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root
+  cgroups-per-qos client-ca-file cloud-provider cluster-dns cluster-domain config config-dir container-hints
+  container-log-max-files container-log-max-size container-runtime-endpoint containerd containerd-namespace
+  contention-profiling cpu-cfs-quota cpu-cfs-quota-period cpu-manager-policy cpu-manager-policy-options
+  cpu-manager-reconcile-period enable-controller-attach-detach enable-debugging-handlers enable-load-reader
+  enable-server enforce-node-allocatable event-burst event-qps event-storage-age-limit event-storage-event-limit
+  eviction-hard eviction-max-pod-grace-period eviction-minimum-reclaim eviction-pressure-transition-period eviction-soft
+  eviction-soft-grace-period exit-on-lock-contention experimental-allocatable-ignore-eviction experimental-mounter-path
+  fail-cgroupv1 fail-swap-on feature-gates file-check-frequency global-housekeeping-interval hairpin-mode
+  healthz-bind-address healthz-port help hostname-override housekeeping-interval http-check-frequency
+  image-credential-provider-bin-dir image-credential-provider-config image-gc-high-threshold image-gc-low-threshold
+  image-service-endpoint kernel-memcg-notification kube-api-burst kube-api-content-type kube-api-qps kube-reserved
+  kube-reserved-cgroup kubeconfig kubelet-cgroups local-storage-capacity-isolation lock-file log-cadvisor-usage
+  log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size log-text-split-stream
+  logging-format machine-id-file make-iptables-util-chains manifest-url manifest-url-header max-open-files max-pods
+  maximum-dead-containers maximum-dead-containers-per-container memory-manager-policy minimum-container-ttl-duration
+  minimum-image-ttl-duration node-ip node-labels node-status-max-images node-status-update-frequency oom-score-adj
+  pod-cidr pod-manifest-path pod-max-pids pods-per-core port protect-kernel-defaults provider-id qos-reserved
+  read-only-port register-node register-with-taints registry-burst registry-qps reserved-cpus reserved-memory
+  resolv-conf root-dir rotate-certificates rotate-server-certificates runonce runtime-cgroups runtime-request-timeout
+  seccomp-default serialize-image-pulls storage-driver-buffer-duration storage-driver-db storage-driver-host
+  storage-driver-password storage-driver-secure storage-driver-table storage-driver-user
+  streaming-connection-idle-timeout sync-frequency system-cgroups system-reserved system-reserved-cgroup tls-cert-file
+  tls-cipher-suites tls-min-version tls-private-key-file topology-manager-policy topology-manager-policy-options
+  topology-manager-scope v version vmodule volume-plugin-dir volume-stats-agg-period
+`),
+)
 
 /** The names of all admission plugins. */
 export const ADMISSION_PLUGINS = splitNames(`

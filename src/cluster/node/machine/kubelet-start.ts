@@ -3,8 +3,17 @@
 // and configuration fields that the simulation ignores.
 
 import type { FileTree } from '../../../linux/files/files.ts'
-import { formatIgnoredFieldWarning, IGNORED_FIELDS, splitPathAndDefault } from '../../api/ignored-fields.ts'
+import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
+import {
+  formatIgnoredFieldWarning,
+  IGNORED_FIELDS,
+  splitPathAndDefault,
+  VITRINE_WARNING_PREFIX,
+} from '../../api/ignored-fields.ts'
 import { KUBELET_CONFIG_PATH } from '../../api/kubelet-config.ts'
+import { DPKG_STATUS_PATH, findInstalledRelease } from '../../api/packages.ts'
+import { RELEASE } from '../../api/release.ts'
+import { KUBELET_FLAGS } from '../../images/component-flags.ts'
 import { KUBELET_KUBECONFIG_PATH } from '../runtime/programs/default-node-files.ts'
 
 const BOOTSTRAP_KUBECONFIG_PATH = '/etc/kubernetes/bootstrap-kubelet.conf'
@@ -22,16 +31,9 @@ function listUnitFiles(files: FileTree): readonly string[] {
 
 /** The environment files whose flags the unit adds to the command line. */
 const FLAG_FILES = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet']
-/** Commonly used flags of kubelet 1.35. */
-const KNOWN_FLAGS: ReadonlySet<string> = new Set(
-  `address bootstrap-kubeconfig cert-dir cgroup-driver cloud-provider cluster-dns cluster-domain config config-dir
-  container-log-max-files container-log-max-size container-runtime-endpoint enforce-node-allocatable eviction-hard eviction-soft
-  fail-swap-on feature-gates hostname-override image-credential-provider-bin-dir image-credential-provider-config image-gc-high-threshold
-  image-gc-low-threshold kube-reserved kubeconfig log-flush-frequency logging-format max-pods node-ip node-labels node-status-update-frequency
-  pod-cidr pod-infra-container-image pod-manifest-path read-only-port register-node register-with-taints resolv-conf root-dir rotate-certificates
-  runtime-cgroups serialize-image-pulls system-reserved tls-cert-file tls-private-key-file topology-manager-policy v`.split(
-    /\s+/,
-  ),
+/** The flags that need no warning: those of kubeadm's drop-in with their values, and the one that is simulated. */
+const EXPECTED_FLAG = new RegExp(
+  `^--(?:config=${KUBELET_CONFIG_PATH}|kubeconfig=${KUBELET_KUBECONFIG_PATH}|bootstrap-kubeconfig=${BOOTSTRAP_KUBECONFIG_PATH}|container-runtime-endpoint=.*)$`,
 )
 const CONTAINERD_SOCKET = /^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/
 
@@ -56,13 +58,11 @@ export function findKubeletStartError(files: FileTree): string {
   const clientCaPath = /^ *clientCAFile: *["']?([^"'\s]+)/m.exec(config)?.[1]
   if (clientCaPath !== undefined && readText(files, clientCaPath) === null)
     return `failed to construct kubelet dependencies: unable to load client CA file ${clientCaPath}: ${fileNotFoundError(clientCaPath)}`
-  const flags = FLAG_FILES.flatMap((path) => readText(files, path)?.match(/--[\w-]+(?:=[^\s"']*)?/g) ?? [])
-  const unknownFlag = flags
-    .map((flag) => flag.slice(2).replace(/=.*/, ''))
-    .find((name) => !KNOWN_FLAGS.has(name))
-  if (unknownFlag !== undefined) return `failed to parse kubelet flag: unknown flag: --${unknownFlag}`
+  const flags = readFlags(files)
+  const [unknownFlag] = flags.find(([name]) => !isKnownFlag(name, files)) ?? []
+  if (unknownFlag !== undefined) return `failed to parse kubelet flag: unknown flag: ${unknownFlag}`
   const endpoint =
-    flags.findLast((flag) => flag.startsWith('--container-runtime-endpoint='))?.replace(/^[^=]*=/, '') ??
+    flags.findLast(([name]) => name === '--container-runtime-endpoint')?.[1] ??
     /^containerRuntimeEndpoint: *["']?([^"'\s]+)/m.exec(config)?.[1]
   if (endpoint !== undefined && !CONTAINERD_SOCKET.test(endpoint)) {
     const path = endpoint.replace(/^unix:\/\//, '')
@@ -84,15 +84,31 @@ const stripYamlSyntax = (value: string): string => value.replace(/#.*|^\s*- |["'
 /** kubeadm writes `0s` for each duration that it leaves at its default. */
 const UNSET_VALUES = ['', '0s', 'null']
 
-/** The top-level fields of the configuration and the flags of the service, each with its value. */
-function readSettings(files: FileTree): readonly (readonly [name: string, value: string])[] {
+type Setting = readonly [name: string, value: string]
+
+/** Returns the top-level fields of the configuration. */
+function readFields(files: FileTree): readonly Setting[] {
   // A field's value includes the indented, comment and list lines that follow it.
   const fields = (readText(files, KUBELET_CONFIG_PATH) ?? '').matchAll(/^(\w+):(.*(?:\n[ #-].*)*)/gm)
+  return [...fields].map(([, name = '', value = '']) => [name, stripYamlSyntax(value)])
+}
+
+/** Returns the flags of the service, with their dashes. The kubelet reads an underscore in a name as a dash. */
+function readFlags(files: FileTree): readonly Setting[] {
+  // The other commands of a unit, such as `ExecStartPre`, have their own flags.
+  const readLines = (path: string): string =>
+    (readText(files, path) ?? '').replace(/^(?:#|Exec(?!Start=)).*/gm, '')
   // Matches `--name`, `--name=value` and `--name value`.
   const flags = [...listUnitFiles(files), ...FLAG_FILES].flatMap((path) => [
-    ...(readText(files, path) ?? '').replace(/^#.*/gm, '').matchAll(/(--[\w-]+)(?:(?:=| (?!-))([^\s"']*))?/g),
+    ...readLines(path).matchAll(/(--[\w-]+)(?:(?:=| (?!-))([^\s"']*))?/g),
   ])
-  return [...fields, ...flags].map(([, name = '', value = 'true']) => [name, stripYamlSyntax(value)])
+  return flags.map(([, name = '', value = 'true']) => [name.replaceAll('_', '-'), value])
+}
+
+function isKnownFlag(flag: string, files: FileTree): boolean {
+  if (flag !== '--pod-infra-container-image') return KUBELET_FLAGS.has(flag.slice('--'.length))
+  const release = findInstalledRelease(readText(files, DPKG_STATUS_PATH) ?? '', 'kubelet') ?? RELEASE
+  return release < 'v1.35'
 }
 
 /** `maxPods` and `--max-pods` are the same setting. */
@@ -101,13 +117,15 @@ const normalizeSettingName = (name: string): string => name.replaceAll('-', '').
 /** The warnings about settings that the simulated kubelet ignores. */
 export function findKubeletWarnings(files: FileTree): readonly string[] {
   const ignoredFieldGroups = IGNORED_FIELDS.filter(({ scope }) => scope === 'kubelet')
-  return readSettings(files).flatMap(([name, value]) => {
-    const isOverridden = ([path, defaultValue]: ReturnType<typeof splitPathAndDefault>): boolean =>
-      normalizeSettingName(path) === normalizeSettingName(name) &&
-      value !== defaultValue &&
-      !UNSET_VALUES.includes(value)
-    return ignoredFieldGroups
-      .filter(({ fields }) => fields.map(splitPathAndDefault).some(isOverridden))
-      .map((group) => formatIgnoredFieldWarning(name, group))
+  return [...readFields(files), ...readFlags(files)].flatMap(([name, value]) => {
+    for (const group of ignoredFieldGroups)
+      for (const [path, defaultValue] of group.fields.map(splitPathAndDefault)) {
+        if (normalizeSettingName(path) !== normalizeSettingName(name)) continue
+        return value === defaultValue || UNSET_VALUES.includes(value)
+          ? []
+          : formatIgnoredFieldWarning(name, group)
+      }
+    const isIgnoredFlag = name.startsWith('--') && !EXPECTED_FLAG.test(`${name}=${value}`)
+    return isIgnoredFlag ? `${VITRINE_WARNING_PREFIX}${name} ${HAS_NO_EFFECT}` : []
   })
 }
