@@ -123,8 +123,8 @@ export type FaultPrimitive =
     }
   | { readonly op: 'recover'; readonly id: string; readonly process: ProcessId }
   /**
-   * Delivers a message from the simulator to the process, if it is running. This models an external event,
-   * such as the crash of a container that a kubelet manages.
+   * Delivers a message from the simulator to the process or its `DetachedHandler`. This models an external
+   * event, such as the crash of a container that a kubelet manages.
    */
   | { readonly op: 'signal'; readonly process: ProcessId; readonly message: Message }
   /**

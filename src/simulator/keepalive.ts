@@ -44,8 +44,8 @@ export function scheduleKeepalives(
 ): void {
   for (const client of context.slots()) {
     const { keepalive } = context.definition(client.kind)
-    if (keepalive === undefined || findUnreachableServers(context, client, fault).length === 0) continue
-    const timeoutMicros = 'frozen' in fault ? keepalive.unresponsiveMicros : keepalive.unreachableMicros
+    const timeoutMicros = 'frozen' in fault ? keepalive?.unresponsiveMicros : keepalive?.unreachableMicros
+    if (timeoutMicros === undefined || findUnreachableServers(context, client, fault).length === 0) continue
     context.schedule(
       [{ op: 'give-up-dead-connections', because: fault, client: client.id }],
       timeoutMicros,

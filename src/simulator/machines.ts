@@ -43,8 +43,7 @@ export function applyPrimitive(context: FaultContext, primitive: FaultPrimitive,
     case 'recover':
       return recover(context, primitive.process, primitive.id)
     case 'signal':
-      if (context.slotOf(primitive.process).up) context.signal(primitive.process, primitive.message, cause)
-      return
+      return context.signal(primitive.process, primitive.message, cause)
     case 'cut':
       return cutConnectionsBetween(context, primitive, cause)
     case 'drop':

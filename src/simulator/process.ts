@@ -147,9 +147,19 @@ export interface ProcessDefinition<S = unknown, C = unknown, M extends Message =
   readonly isPanicFatal?: boolean
   /** True if the process has shutdown work. After a `terminate` message, it must call `exitCleanly` in bounded time. */
   readonly handlesTermination?: boolean
+  readonly detached?: DetachedHandler
   init(id: ProcessId, config: C, start: StartConditions): S
   /** Handles timers, messages and the `start` message that the simulator sends once after `init`. */
   handle(state: S, delivery: Delivery<M>, context: Context): void
+}
+
+/**
+ * Handles messages while a process is stopped or frozen, on behalf of child processes that don't depend on it. The
+ * handler has only the process's disk, and its timers fire only if the process thaws.
+ */
+export interface DetachedHandler {
+  readonly messageTypes: readonly string[]
+  handle(disk: unknown, message: Message, context: Context): void
 }
 
 /** Messages that the simulator itself sends to processes. */
@@ -184,9 +194,9 @@ export interface Keepalive {
   readonly serverKind: string
   /**
    * The timeout if the server's host doesn't acknowledge TCP segments, because it has lost power or is
-   * partitioned.
+   * partitioned. Absent for a Unix socket, whose ends share a host.
    */
-  readonly unreachableMicros: Micros
+  readonly unreachableMicros?: Micros
   /** The timeout if the host acknowledges segments, but the server doesn't respond to pings. */
   readonly unresponsiveMicros: Micros
 }

@@ -25,7 +25,7 @@ import { SimulationFailure } from './simulation-failure.ts'
 import type { SimulatorOptions } from './simulator-options.ts'
 import { createTraceRecorder } from './simulator-options.ts'
 import type { Slot } from './slot.ts'
-import { createSlot, findImpairment } from './slot.ts'
+import { createSlot, extractDisk, findImpairment } from './slot.ts'
 import { SlotTable } from './slot-table.ts'
 import { createSupervision } from './supervision.ts'
 import type { SimulatorEvent } from './trace.ts'
@@ -153,6 +153,7 @@ export class Simulator implements FaultContext {
     const index =
       cachedIndex === UNKNOWN_SLOT_INDEX ? this.slotTable.indexOfProcess(delivery.to) : cachedIndex
     const slot = this.slotTable.at(index)
+    if ((!slot.up || slot.frozen) && this.deliverDetached(index, delivery)) return
     const predatesStart = delivery.seq < slot.startSeq
     if (!slot.up || predatesStart || isFromDeadConnection(this, slot, delivery)) {
       return this.rejectDelivery(slot, delivery)
@@ -165,6 +166,20 @@ export class Simulator implements FaultContext {
     if (mutableSlot.impairments.length > 0) this.markBusyIfSlow(mutableSlot)
     const deliveryToHandle = delivery.type === 'reset' ? this.endConnection(mutableSlot, delivery) : delivery
     this.context.handle(this.definitionsBySlot[index], mutableSlot, deliveryToHandle)
+  }
+
+  /** Returns false if the delivery needs the process itself, or if its host has no power. */
+  private deliverDetached(index: number, delivery: Delivery): boolean {
+    const definition = this.definitionsBySlot[index]
+    const detached = definition?.detached
+    if (definition === undefined || detached?.messageTypes.includes(delivery.type) !== true) return false
+    const slot = this.slotTable.mutableAt(index)
+    const disk = slot.up ? extractDisk(slot.state) : slot.disk
+    if (disk === undefined || !this.getHost(slot.host).up) return false
+    const handle: ProcessDefinition['handle'] = (_state, { message }, context) =>
+      detached.handle(disk, message, context)
+    this.context.handle({ ...definition, handle }, slot, delivery)
+    return true
   }
 
   /**

@@ -7,7 +7,7 @@ import type { Context, Keepalive, ProcessId } from '../../../simulator/process.t
 import type { EtcdConnect } from '../../etcd/messages.ts'
 
 /** `keepaliveTime` is 30 s and `keepaliveTimeout` 10 s in k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go. */
-export const ETCD_KEEPALIVE: Keepalive = {
+export const ETCD_KEEPALIVE: Required<Keepalive> = {
   serverKind: 'etcd',
   // gRPC sets TCP_USER_TIMEOUT to `keepaliveTimeout`. A real cluster takes about 1 s longer, because the
   // timeout starts with the next request.

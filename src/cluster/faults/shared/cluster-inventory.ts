@@ -3,13 +3,15 @@
 import { processId } from '../../../simulator/process.ts'
 import type { Simulator } from '../../../simulator/simulator.ts'
 import type { Slot } from '../../../simulator/slot.ts'
+import { extractDisk } from '../../../simulator/slot.ts'
 import { SIMULATOR_ID } from '../../../simulator/trace-recorder.ts'
 import { DOCKER_HOST } from '../../api/machine-names.ts'
 import { ZONE_LABEL } from '../../api/zones.ts'
 import type { MemberState } from '../../etcd/member-state.ts'
 import type { RaftDisk } from '../../etcd/raft/index.ts'
 import type { KubeletConfig, KubeletState } from '../../node/kubelet/kubelet-state.ts'
-import type { ContainerdState } from '../../node/runtime/runtime-state.ts'
+import type { ContainerdDisk } from '../../node/runtime/store.ts'
+import { isProcessAlive } from '../../node/runtime/store.ts'
 import type { ClusterInventory, PodOnNode } from './fault.ts'
 
 export function buildClusterInventory(simulator: Simulator): ClusterInventory {
@@ -59,22 +61,32 @@ function findProbes(kubelet: unknown, uid: string): Pick<PodOnNode, 'probes'> {
   return { probes: probes.filter((probe) => hasProbe(`${probe}Probe`)) }
 }
 
+/** Returns undefined unless the slot is a runtime on a machine with power. Containers outlive a stopped runtime. */
+function findRuntimeDisk(
+  simulator: Simulator,
+  { kind, host, up, state, disk }: Slot,
+): ContainerdDisk | undefined {
+  if (kind !== 'containerd' || !simulator.getHost(host).up) return undefined
+  return (up ? extractDisk(state) : disk) as ContainerdDisk | undefined
+}
+
 function listPodNames(simulator: Simulator): string[] {
-  return simulator.slots().flatMap(({ kind, state }) => {
-    if (kind !== 'containerd' || state === undefined) return []
-    return [...(state as ContainerdState).disk.sandboxes.values()]
+  return simulator.slots().flatMap((slot) => {
+    return [...(findRuntimeDisk(simulator, slot)?.sandboxes.values() ?? [])]
       .filter(({ status }) => status.state === 'SANDBOX_READY')
       .map(({ status: { metadata } }) => `${metadata.namespace}/${metadata.name}`)
   })
 }
 
-/** Finds the newest Pod with this name across all running container runtimes. */
+/** Finds the newest Pod with this name on the machines that have power. */
 function findPod(simulator: Simulator, namespacedName: string): PodOnNode | undefined {
   let newest: PodOnNode | undefined
   let newestAt = -1
-  for (const { id, kind, host, state } of simulator.slots()) {
-    if (kind !== 'containerd' || state === undefined) continue
-    const { sandboxes, containers } = (state as ContainerdState).disk
+  for (const slot of simulator.slots()) {
+    const disk = findRuntimeDisk(simulator, slot)
+    if (disk === undefined) continue
+    const { id, host } = slot
+    const { sandboxes, containers } = disk
     const sandbox = [...sandboxes.values()].findLast(
       ({ status: { metadata, state: sandboxState } }) =>
         sandboxState === 'SANDBOX_READY' && `${metadata.namespace}/${metadata.name}` === namespacedName,
@@ -83,7 +95,7 @@ function findPod(simulator: Simulator, namespacedName: string): PodOnNode | unde
     newestAt = sandbox.status.createdAt
     const { uid } = sandbox.status.metadata
     const running = [...containers.values()]
-      .filter(({ status }) => status.podUid === uid && status.state === 'CONTAINER_RUNNING')
+      .filter((record) => record.status.podUid === uid && isProcessAlive(record, simulator.now))
       .map(({ status }) => status.metadata.name)
     const kubelet = processId(`${host}/kubelet`)
     // Containers on the Docker host have no probes.

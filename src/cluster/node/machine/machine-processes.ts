@@ -8,6 +8,7 @@ import { componentPorts } from '../../images/component-failure.ts'
 import type { SignalMessage } from '../runtime/programs/runner.ts'
 import type { ProcessEndedMessage } from '../runtime/shim.ts'
 import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
+import { isProcessAlive, isProgramKilled } from '../runtime/store.ts'
 import type { MachineProcess, SystemdUnit } from './machine-calls.ts'
 import { getContainerdDisk } from './machine-state.ts'
 import { getServicePorts, PIDS_PER_INTERVAL, pidAt } from './units.ts'
@@ -46,9 +47,10 @@ export function listMachineProcesses(
 
 /** Returns the shim, pause and container processes, sorted by start time. */
 function listContainerProcesses(
-  { sandboxes, containers, programs }: ContainerdDisk,
+  disk: ContainerdDisk,
   context: Context,
 ): readonly Omit<MachineProcess, 'pid'>[] {
+  const { sandboxes, containers, programs } = disk
   const processes: Omit<MachineProcess, 'pid'>[] = []
   for (const { status } of sandboxes.values()) {
     if (status.state !== 'SANDBOX_READY') continue
@@ -56,8 +58,9 @@ function listContainerProcesses(
     processes.push({ command: shim.split(' '), startedAt: status.createdAt })
     processes.push({ command: PAUSE_COMMAND, startedAt: status.createdAt, uid: PAUSE_UID })
   }
-  for (const { status, behavior, config } of containers.values()) {
-    if (status.state !== 'CONTAINER_RUNNING' || status.startedAt > context.now) continue
+  for (const record of containers.values()) {
+    const { status, behavior, config } = record
+    if (!isProcessAlive(record, context.now) || status.startedAt > context.now) continue
     const { id, startedAt } = status
     const uid = config?.user?.uid ?? 0
     const runningPrograms = [...(programs?.running.values() ?? [])].filter(
@@ -75,7 +78,8 @@ function listContainerProcesses(
       program,
       ...program.foreground,
     ]))
-      processes.push({ command, startedAt, uid, container: id, innerPid: pid })
+      if (!isProgramKilled(disk, id, pid))
+        processes.push({ command, startedAt, uid, container: id, innerPid: pid })
   }
   return processes.sort((a, b) => a.startedAt - b.startedAt)
 }

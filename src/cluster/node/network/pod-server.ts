@@ -17,8 +17,10 @@ import { baseImageOf } from '../runtime/built-images.ts'
 import { getSandboxClient } from '../runtime/program-requests.ts'
 import { openFilesForReading } from '../runtime/programs/container-system.ts'
 import type { RunningProgram } from '../runtime/programs/program-state.ts'
+import { getActiveProcess } from '../runtime/programs/program-state.ts'
 import { podIdentityOf } from '../runtime/records.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../runtime/store.ts'
+import { isProcessAlive, isProgramKilled } from '../runtime/store.ts'
 import { DNS_PORT } from './dns.ts'
 import type { FileStoredMessage } from './file-stored-message.ts'
 
@@ -218,7 +220,7 @@ function findListener(
   for (const container of disk.containers.values()) {
     const { status, behavior, stopping } = container
     const sandbox = sandboxes.find((candidate) => candidate.status.id === status.sandboxId)
-    if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING') continue
+    if (sandbox === undefined || !isProcessAlive(container, context.now)) continue
     if (stopping && behavior.stopSeconds !== null && behavior.servesWhileStopping !== true) continue
     const servesAt = status.startedAt + behavior.startSeconds * 1_000_000
     // The only UDP service of the images in the image catalog is DNS.
@@ -256,11 +258,10 @@ function mayListen(
 }
 
 /** A program in the container that listens on the port, such as a server that a script has started. */
-const findListeningProgram = (
-  { programs }: ContainerdDisk,
-  id: string,
-  port: number,
-): RunningProgram | undefined =>
-  [...(programs?.running.values() ?? [])].find(
-    ({ container, ports }) => container === id && includesPort(ports, port),
+const findListeningProgram = (disk: ContainerdDisk, id: string, port: number): RunningProgram | undefined =>
+  [...(disk.programs?.running.values() ?? [])].find(
+    (program) =>
+      program.container === id &&
+      includesPort(program.ports, port) &&
+      !isProgramKilled(disk, id, getActiveProcess(program).pid),
   )

@@ -11,6 +11,7 @@ import { componentImage } from '../../api/release.ts'
 import { parseImage } from '../../images/index.ts'
 import type { ContainerStatus } from './cri.ts'
 import type { ContainerdDisk } from './store.ts'
+import { isProcessAlive } from './store.ts'
 
 const REGISTRY = 'registry.k8s.io'
 
@@ -60,8 +61,9 @@ export function stopComponentProcess(
 ): void {
   const component = findComponent(image, context)
   if (component?.up !== true) return
-  for (const { status } of containers.values())
-    if (status.state === 'CONTAINER_RUNNING' && findComponent(status.image, context) === component) return
+  for (const record of containers.values())
+    if (isProcessAlive(record, context.now) && findComponent(record.status.image, context) === component)
+      return
   context.manage(component.id, exitCode === 0 ? 'terminate' : 'stop')
 }
 

@@ -34,6 +34,7 @@ import { pullImage, removeContainer, stopContainer } from './container-tasks.ts'
 import type { CriCall, CriRequestMessage, CriResult, PodSandboxConfig } from './cri.ts'
 import { RUNTIME_NAME, RUNTIME_VERSION } from './cri.ts'
 import { releaseDataLock } from './data-lock.ts'
+import { deliverPendingSignals, detachedContainers } from './detached-containers.ts'
 import type { ImageOutcome, RuntimeEffect } from './effects.ts'
 import { EMPTY_RESULT, notFoundError } from './effects.ts'
 import type { PulledMessage } from './image-pull.ts'
@@ -112,7 +113,7 @@ interface ImportImageMessage extends Message {
 
 type IncomingMessage =
   | ImportImageMessage
-  | { readonly type: 'start' }
+  | { readonly type: 'start' | 'pending-signals' }
   | { readonly type: 'reset'; readonly peer: ProcessId }
   | CriRequestMessage
   | CniResultMessage
@@ -154,6 +155,7 @@ const runner = new TaskRunner<ContainerdState>({
 
 export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Message> = {
   kind: 'containerd',
+  detached: detachedContainers,
   init(_id, config, start) {
     const disk = (start.disk as ContainerdDisk | undefined) ?? emptyDisk(config.profile ?? DEFAULT_PROFILE)
     for (const image of config.images ?? []) disk.images[fullImageName(image)] ??= getImageRecord(image)
@@ -199,7 +201,10 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
         resumeStartingSandboxes(state, context)
         rearmShims(state, context)
         syncBridgeImpairment(state, context)
-        return rearmPrograms(state, context)
+        rearmPrograms(state, context)
+        return deliverPendingSignals(state, context)
+      case 'pending-signals':
+        return deliverPendingSignals(state, context)
       case 'impairments-changed':
         return syncBridgeImpairment(state, context)
       case 'reset':

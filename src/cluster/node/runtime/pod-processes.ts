@@ -14,6 +14,9 @@ import { openContainerFiles } from './programs/container-system.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import { KILLED_EXIT_CODE, scheduleExit } from './shim.ts'
 import type { ContainerRecord } from './store.ts'
+import { isProcessAlive } from './store.ts'
+
+type DiskOwner = Pick<ContainerdState, 'disk'>
 
 /**
  * A behavior's ports are cleared if the image's own program fails on startup, for example because of a port
@@ -23,7 +26,7 @@ const runsImageProgram = ({ ports }: Behavior): boolean => ports === undefined |
 
 /** Returns undefined if the container doesn't run an operator. */
 function getPodProcessId(
-  { disk }: ContainerdState,
+  { disk }: DiskOwner,
   { status, behavior }: ContainerRecord,
   { host }: Context,
 ): ProcessId | undefined {
@@ -33,13 +36,13 @@ function getPodProcessId(
 }
 
 const findRunningContainers = (
-  state: ContainerdState,
+  state: DiskOwner,
   id: ProcessId,
   context: Context,
 ): readonly ContainerRecord[] =>
   [...state.disk.containers.values()].filter(
     (container) =>
-      container.status.state === 'CONTAINER_RUNNING' && getPodProcessId(state, container, context) === id,
+      isProcessAlive(container, context.now) && getPodProcessId(state, container, context) === id,
   )
 
 export function startPodProcess(state: ContainerdState, container: ContainerRecord, context: Context): void {
@@ -72,7 +75,7 @@ export function startPodProcess(state: ContainerdState, container: ContainerReco
 }
 
 /** Stops the process after its container exits, unless a new Pod with the same name is already running it. */
-export function stopPodProcess(state: ContainerdState, containerId: string, context: Context): void {
+export function stopPodProcess(state: DiskOwner, containerId: string, context: Context): void {
   const container = state.disk.containers.get(containerId)
   const id = container && getPodProcessId(state, container, context)
   if (id !== undefined && findRunningContainers(state, id, context).length === 0) context.manage(id, 'stop')

@@ -9,6 +9,7 @@ import type { Outcome, Token } from '../../../simulator/task.ts'
 import type { ContainerStatus } from './cri.ts'
 import { markStarted } from './records.ts'
 import type { ContainerdDisk, ContainerRecord } from './store.ts'
+import { isProcessAlive } from './store.ts'
 
 /** 128 plus the number of SIGKILL. */
 export const KILLED_EXIT_CODE = 137
@@ -121,13 +122,13 @@ export interface ProcessEndedMessage extends Message {
  * container isn't running.
  */
 export function recordUnexpectedExit(
-  state: ShimState,
+  state: Pick<ShimState, 'disk'>,
   { podUid, container: name, exitCode, reason }: ProcessEndedMessage,
   context: Context,
 ): ExitMessage | null {
   for (const [id, record] of state.disk.containers) {
     if (record.status.podUid !== podUid || record.status.metadata.name !== name) continue
-    if (record.status.state !== 'CONTAINER_RUNNING') continue
+    if (!isProcessAlive(record, context.now)) continue
     const exitsAt = context.now
     const exitingRecord = { ...record, exitsAt, exitCode, endReason: reason, stopping: false }
     state.disk.containers.set(id, deepFreeze(exitingRecord))
@@ -149,28 +150,35 @@ export function completeExit(
   const record = state.disk.containers.get(id)
   if (record === undefined || record.status.state !== 'CONTAINER_RUNNING' || record.exitsAt !== at)
     return null
-  const exitCode = record.exitCode
-  const killed = record.stopping && exitCode === KILLED_EXIT_CODE
-  const behaviorReason = record.stopping ? '' : record.behavior.terminationReason
-  const explicitReason = record.endReason ?? behaviorReason
-  const defaultReason = exitCode === 0 ? 'Completed' : 'Error'
-  const status: ContainerStatus = {
-    ...record.status,
-    state: 'CONTAINER_EXITED',
-    finishedAt: at,
-    exitCode,
-    reason: explicitReason !== '' ? explicitReason : defaultReason,
-    message: readTerminationMessage(record),
-  }
+  const status = buildExitStatus(record, at, readTerminationMessage(record))
   state.disk.containers.set(id, deepFreeze({ ...record, status }))
-  traceExit(state, status, killed, context)
+  if (record.isExitTraced !== true)
+    traceExit(state.disk, status, record.stopping && record.exitCode === KILLED_EXIT_CODE, context)
   const waiters = state.stopWaiters[id] ?? []
   delete state.stopWaiters[id]
   return { podUid: status.podUid, status, waiters }
 }
 
-function traceExit(state: ShimState, status: ContainerStatus, killed: boolean, context: Context): void {
-  const sandbox = state.disk.sandboxes.get(status.sandboxId)
+export function buildExitStatus(
+  record: ContainerRecord,
+  finishedAt: Micros,
+  message: string,
+): ContainerStatus {
+  const { exitCode } = record
+  const behaviorReason = record.stopping ? '' : record.behavior.terminationReason
+  const explicitReason = record.endReason ?? behaviorReason
+  const defaultReason = exitCode === 0 ? 'Completed' : 'Error'
+  const reason = explicitReason !== '' ? explicitReason : defaultReason
+  return { ...record.status, state: 'CONTAINER_EXITED', finishedAt, exitCode, reason, message }
+}
+
+export function traceExit(
+  disk: ContainerdDisk,
+  status: ContainerStatus,
+  killed: boolean,
+  context: Context,
+): void {
+  const sandbox = disk.sandboxes.get(status.sandboxId)
   if (sandbox === undefined) return
   const { namespace, name, uid } = sandbox.config.metadata
   const identity = { pod: `${namespace}/${name}`, uid, container: status.metadata.name, image: status.image }

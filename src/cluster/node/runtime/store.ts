@@ -1,6 +1,7 @@
 // containerd's records of sandboxes, containers and images. They are stored on disk because containers run
 // under shims and outlive the daemon. A power loss stops the containers but keeps the images and records.
 
+import type { Signal } from '../../../linux/shell/system.ts'
 import { memoize } from '../../../simulator/collections/memoize.ts'
 import type { Micros } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
@@ -37,7 +38,21 @@ export interface ContainerRecord {
   readonly endReason?: string
   /** True once the process has been sent a stop signal. */
   readonly stopping: boolean
+  /** True if the trace already has the exit, which happened while containerd was unavailable. */
+  readonly isExitTraced?: true
 }
+
+/** Unlike its status, a container's process can end while containerd is stopped or frozen. */
+export const isProcessAlive = ({ status, exitsAt }: ContainerRecord, now: Micros): boolean =>
+  status.state === 'CONTAINER_RUNNING' && (exitsAt === null || exitsAt > now)
+
+/** True if SIGKILL has ended a program's process while containerd is unavailable. */
+export const isProgramKilled = (
+  { pendingSignals = [] }: ContainerdDisk,
+  container: string,
+  pid: number,
+): boolean =>
+  pendingSignals.some((sent) => sent.container === container && sent.pid === pid && sent.signal === 'KILL')
 
 export interface PushedImage {
   readonly image: BuiltImage
@@ -68,6 +83,8 @@ export interface ContainerdDisk {
   nodePortRange?: PortRange
   /** True while an injected fault has turned off the filtering of bridged packets. */
   isBridgeImpaired?: boolean
+  /** The signals for interpreted programs that arrived while containerd, which runs them, was unavailable. */
+  pendingSignals?: readonly { readonly container: string; readonly pid: number; readonly signal: Signal }[]
   /**
    * The state of the programs that run in containers, and the files of the node, containers and volumes. Null
    * until first used.

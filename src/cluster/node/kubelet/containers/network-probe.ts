@@ -19,6 +19,7 @@ import {
 import { probesPodLoopback } from '../../../images/probes.ts'
 import { servePodRequest } from '../../network/pod-server.ts'
 import { getQueueWaitMicros } from '../../network/server-load.ts'
+import { isProcessAlive } from '../../runtime/store.ts'
 import type { HttpHook } from '../effects.ts'
 import type { PodWorker } from '../kubelet-state.ts'
 
@@ -47,6 +48,20 @@ export function checkQueueTimeout(
   if (httpGet === undefined && grpc === undefined) return null
   if (getQueueWaitMicros(containerId, context) <= seconds(timeoutSeconds)) return null
   return { ok: false, output: formatProbeTimeout(probe, formatProbeAddress(container, probe, ip)) }
+}
+
+/** Fails a network probe if the container's process has ended before containerd could report it. */
+export function checkProcessEnded(
+  containerId: string,
+  container: Container,
+  probe: Probe,
+  ip: string,
+  context: Context,
+): ProbeResponse | null {
+  const record = requireLocalDisk('containerd', context).containers.get(containerId)
+  if (probe.exec !== undefined || record?.status.state !== 'CONTAINER_RUNNING') return null
+  if (isProcessAlive(record, context.now)) return null
+  return { ok: false, output: formatProbeRefused(probe, formatProbeAddress(container, probe, ip)) }
 }
 
 /** Probes a stub container. Returns null if the container is not a stub. */

@@ -24,7 +24,7 @@ import type { PodWorker, ProbeState } from '../kubelet-state.ts'
 import type { ProbeFindings } from '../pods/pod-actions.ts'
 import { allContainers, latestContainer } from '../pods/pod-runtime.ts'
 import { expandVariables } from './container-environment.ts'
-import { checkQueueTimeout, probeCustomContainer, probeStub } from './network-probe.ts'
+import { checkProcessEnded, checkQueueTimeout, probeCustomContainer, probeStub } from './network-probe.ts'
 import { traceProbe } from './probe-trace.ts'
 
 export interface ProbeMessage extends Message {
@@ -217,7 +217,8 @@ export function runProbe(
   const isFailureInjected = failingKind === 'any' || failingKind === probe.kind
   const earlyResult = isFailureInjected
     ? buildInjectedFailure(definition, ip)
-    : (checkQueueTimeout(status.id, container, definition, ip, context) ??
+    : (checkProcessEnded(status.id, container, definition, ip, context) ??
+      checkQueueTimeout(status.id, container, definition, ip, context) ??
       probeStub(status.id, container, probe.kind, definition, ip, context))
   if (earlyResult !== null) return handleProbeResult(worker, message, earlyResult, context)
   if (definition.exec !== undefined) {
