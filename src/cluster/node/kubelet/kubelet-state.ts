@@ -145,6 +145,8 @@ export interface PendingCriCall {
   readonly token: Token
   readonly seq: number
   readonly method: CriCall['method']
+  /** The time at which the call times out, or null if it never does. */
+  readonly deadline: number | null
 }
 
 export interface QueuedPull {
@@ -225,8 +227,10 @@ export interface KubeletState {
    * results, which may already reflect some of them.
    */
   bufferedCriEvents: readonly CriEventMessage[]
-  /** The time at which the connection to the runtime was lost, or null while it is connected. */
+  /** The time at which the runtime stopped responding, or null while it is connected. */
   runtimeLostAt: Micros | null
+  /** True if calls to the lost runtime time out, instead of being refused. */
+  isRuntimeHung: boolean
   networkReady: boolean
   networkMessage: string
   /** The Pod CIDR that was passed to the runtime. */

@@ -5,7 +5,14 @@
 import { IdMap } from '../../../simulator/collections/id-map.ts'
 import { milliseconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
-import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../simulator/process.ts'
+import type {
+  Context,
+  Delivery,
+  Message,
+  ProcessDefinition,
+  ProcessId,
+  Reset,
+} from '../../../simulator/process.ts'
 import type { TaskRuntime, TaskState, Token } from '../../../simulator/task.ts'
 import { createTaskTable } from '../../../simulator/task.ts'
 import type { HttpResponse } from '../../api/http.ts'
@@ -97,9 +104,11 @@ import type { SyncOutcome } from './pods/sync-pod.ts'
 import { syncPod, syncTerminatingPod } from './pods/sync-pod.ts'
 import type { KubeletDeps } from './runtime-connection.ts'
 import {
+  expireCriCalls,
   handleCriResult,
   handleRuntimeConnect,
   handleRuntimeDisconnect,
+  RUNTIME_KEEPALIVE,
   updateNetworkStatus,
   updatePodCIDR,
 } from './runtime-connection.ts'
@@ -117,8 +126,7 @@ type IncomingMessage =
         | 'manifests'
         | 'network'
     }
-  /** The connection to `peer` closed. Messages with a sequence number up to `upTo` get no response. */
-  | { readonly type: 'reset'; readonly peer: ProcessId; readonly upTo: number }
+  | Reset
   | RequestMessage
   | CriResultMessage
   | CriEventMessage
@@ -212,6 +220,7 @@ const deps: KubeletDeps = {
 export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = {
   kind: 'kubelet',
   pingedServerKinds: ['kube-apiserver'],
+  keepalive: RUNTIME_KEEPALIVE,
   init(_id, config, start) {
     const { node } = config
     const disk: KubeletState['disk'] = (start.disk as KubeletState['disk'] | undefined) ?? {
@@ -234,6 +243,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
       tracedMemory: 0,
       imagesChanged: false,
       runtimeLostAt: null,
+      isRuntimeHung: false,
       runtimeListed: false,
       networkReady: false,
       wasUnschedulable: false,
@@ -292,7 +302,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
     switch (message.type) {
       case 'reset':
         handleStreamsReset(state, message.peer, message.upTo, context)
-        return handleRuntimeDisconnect(state, message.peer, message.upTo, context, deps)
+        return handleRuntimeDisconnect(state, message, context, deps)
       case 'start':
         if (!hasRebooted(state)) return startKubelet(state, context)
         return void context.timer(KUBELET_START_MICROS, { type: 'booted' }, { continues: true })
@@ -309,6 +319,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
         runner.start(state, 'registerNode', [], context)
         return
       case 'node-status':
+        expireCriCalls(state, context, deps)
         return handleStatusTick(state, context, runner)
       case 'node-lease':
         return handleLeaseTick(state, context, runner)

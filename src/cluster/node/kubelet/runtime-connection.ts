@@ -1,10 +1,17 @@
 // Manages the kubelet's connection to the container runtime: CRI responses, disconnects, reconnects and
 // network readiness. Models updateRuntimeUp and updatePodCIDR of pkg/kubelet.
 
-import type { Context, ProcessId } from '../../../simulator/process.ts'
+import { micros } from '../../../simulator/micros.ts'
+import type { Context, Keepalive, Reset } from '../../../simulator/process.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { CriResult, RuntimeStatus } from '../runtime/cri.ts'
-import { takeLostCalls, UNAVAILABLE } from './cri-client.ts'
+import {
+  DEADLINE_EXCEEDED,
+  formatOutageError,
+  RUNTIME_REQUEST_TIMEOUT,
+  takePendingCalls,
+  UNAVAILABLE,
+} from './cri-client.ts'
 import { detectImages } from './images/image-gc.ts'
 import { handlePullResult } from './images/image-puller.ts'
 import { writeJournal } from './journal.ts'
@@ -43,27 +50,51 @@ export function handleCriResult(
   else runner.resolve(state, pending.token, result, context)
 }
 
-/** Fails the pending CRI calls and starts reconnecting. Containers keep running under their shims. */
+/**
+ * A real kubelet asks for the runtime's status every 5 s, so it notices a hang one request timeout after it
+ * began. This keepalive has the same effect without any messages.
+ */
+export const RUNTIME_KEEPALIVE: Keepalive = {
+  serverKind: 'containerd',
+  unresponsiveMicros: RUNTIME_REQUEST_TIMEOUT,
+}
+
+/**
+ * Starts reconnecting after the runtime has exited or hung. Containers keep running under their shims. The calls
+ * to a hung runtime stay pending until they time out.
+ */
 export function handleRuntimeDisconnect(
   state: KubeletState,
-  peer: ProcessId,
-  lastLostSeq: number,
+  { peer, upTo, unresponsive: isHung = false }: Reset,
   context: Context,
   deps: KubeletDeps,
 ): void {
   if (peer !== state.runtime) return
-  const lostCalls = takeLostCalls(state, peer, lastLostSeq)
+  const lostCalls = isHung ? [] : takePendingCalls(state, ({ seq }) => seq <= upTo)
   // Discard the buffered events, because the next connection starts with a fresh list.
   state.bufferedCriEvents = []
+  state.isRuntimeHung = isHung
   const wasConnected = state.runtimeListed && state.runtimeLostAt === null
   if (wasConnected) {
-    state.runtimeLostAt = context.now
-    const text =
-      '"Container runtime sanity check failed" err="rpc error: code = Unavailable desc = connection error"'
+    state.runtimeLostAt = micros(context.now - (isHung ? RUNTIME_REQUEST_TIMEOUT : 0))
+    state.comparedNode = null
+    const text = `"Container runtime sanity check failed" err=${JSON.stringify(formatOutageError(state))}`
     writeJournal(state, { severity: 'E', sourceLocation: 'kubelet.go:3004', text }, context)
   }
   for (const pending of lostCalls) handleCriResult(state, pending, UNAVAILABLE, context, deps)
   if (wasConnected) deps.runner.start(state, 'connectRuntime', [], context)
+  if (isHung) syncNodeStatus(state, context, deps.runner)
+}
+
+/** Fails the calls whose deadline has passed. The status loop calls this, which saves a timer for each call. */
+export function expireCriCalls(state: KubeletState, context: Context, deps: KubeletDeps): void {
+  if (state.criCalls.size === 0) return
+  const { cause, now } = context
+  for (const pending of takePendingCalls(state, ({ deadline }) => deadline !== null && deadline <= now)) {
+    context.cause = pending.seq
+    handleCriResult(state, pending, DEADLINE_EXCEEDED, context, deps)
+  }
+  context.cause = cause
 }
 
 export function handleRuntimeConnect(
@@ -74,6 +105,8 @@ export function handleRuntimeConnect(
 ): void {
   state.runtimeListed = true
   state.runtimeLostAt = null
+  state.isRuntimeHung = false
+  state.comparedNode = null
   state.images = inventory.images
   // The runtime may have lost its configuration, so `updatePodCIDR` must send it again.
   state.podCIDR = ''

@@ -76,6 +76,10 @@ function scheduleGc(state: KubeletState, context: Context): void {
   context.timer(micros(state.nextGcAt - context.now), message)
 }
 
+/** True if a real kubelet would have tried to collect garbage in the last `withinMicros`, and failed without its runtime. */
+export const hasContainerGcFailed = (state: KubeletState, withinMicros: number, { now }: Context): boolean =>
+  state.runtimeLostAt !== null && (now - state.startedAt) % CONTAINER_GC_PERIOD < withinMicros
+
 export function runContainerGc(state: KubeletState, context: Context, runner: KubeletRunner): void {
   state.nextGcAt = 0
   runner.start(state, 'collectGarbage', [], context)

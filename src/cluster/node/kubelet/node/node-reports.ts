@@ -6,12 +6,15 @@ import { seconds } from '../../../../simulator/micros.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
 import { hashString } from '../../../../simulator/random.ts'
 import { findCondition } from '../../../api/conditions.ts'
+import { formatDuration } from '../../../api/formats/duration.ts'
 import type { Node } from '../../../api/objects.ts'
 import { getNodeModule } from '../../lazy.ts'
+import { formatOutageError, RUNTIME_REQUEST_TIMEOUT } from '../cri-client.ts'
 import type { NodeReport } from '../effects.ts'
 import { garbageCollectImages } from '../images/image-gc.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState } from '../kubelet-state.ts'
+import { hasContainerGcFailed } from './container-gc.ts'
 import { enforceDiskLimits, runEvictionManager } from './eviction.ts'
 import { hasPressureCondition, needsEvictionCheck } from './node-pressure.ts'
 import type { NodeStatusInputs } from './node-status.ts'
@@ -23,14 +26,21 @@ const REPORT_PERIOD = seconds(300)
 const TICK: Message = Object.freeze({ type: 'node-status' })
 /** The node becomes NotReady once the runtime has been unreachable for this long. */
 const RUNTIME_DOWN_THRESHOLD = seconds(30)
+/** The PLEG is unhealthy once it hasn't listed the containers for this long. */
+const RELIST_THRESHOLD = seconds(180)
 
 /** Returns the upstream message that explains why the node isn't ready, or an empty string if it is ready. */
 function getNotReadyReason(state: KubeletState, now: number): string {
-  const isRuntimeDown = state.runtimeLostAt !== null && now - state.runtimeLostAt > RUNTIME_DOWN_THRESHOLD
+  const outageMicros = now - (state.runtimeLostAt ?? now)
+  const isRuntimeDown = outageMicros > RUNTIME_DOWN_THRESHOLD
   if (state.runtimeListed && state.networkReady && !isRuntimeDown) return ''
   const reasons: string[] = []
   if (!state.runtimeListed) reasons.push('container runtime status check may not have completed yet')
   else if (isRuntimeDown) reasons.push('container runtime is down')
+  if (outageMicros > RELIST_THRESHOLD)
+    reasons.push(
+      `PLEG is not healthy: pleg was last seen active ${formatDuration(outageMicros)} ago; threshold is ${formatDuration(RELIST_THRESHOLD)}`,
+    )
   if (state.runtimeListed && !state.networkReady)
     reasons.push(`container runtime network not ready: ${state.networkMessage}`)
   return reasons.length < 2 ? (reasons[0] ?? '') : `[${reasons.join(', ')}]`
@@ -39,7 +49,7 @@ function getNotReadyReason(state: KubeletState, now: number): string {
 type Times = Pick<Context, 'now' | 'clock'>
 
 function collectStatusInputs(state: KubeletState, { now, clock }: Times): NodeStatusInputs {
-  const { config } = state
+  const { config, release } = state
   return {
     name: config.node,
     ip: state.ip,
@@ -48,7 +58,10 @@ function collectStatusInputs(state: KubeletState, { now, clock }: Times): NodeSt
     taints: config.taints ?? [],
     machineID: state.machineID,
     bootID: state.disk.bootID,
-    release: state.release,
+    release:
+      state.runtimeLostAt === null
+        ? release
+        : { ...release, runtime: release.runtime.replace(/[\d.]+$/, 'Unknown') },
     images: state.images,
     notReadyReason: getNotReadyReason(state, now),
     memoryPressure: hasPressureCondition(state, 'memory'),
@@ -76,11 +89,16 @@ export function handleStatusTick(state: KubeletState, context: Context, runner: 
   if (state.disk.mounts !== undefined) getNodeModule(context).networkDisks.releaseDisks(state)
   const gcError = garbageCollectImages(state, context, runner)
   if (gcError !== '') recordNodeEvent(state, 'FreeDiskSpaceFailed', context, runner, gcError, 'Warning')
+  if (hasContainerGcFailed(state, STATUS_PERIOD, context))
+    recordNodeEvent(state, 'ContainerGCFailed', context, runner, formatOutageError(state), 'Warning')
   if (state.imagesChanged) {
     state.imagesChanged = false
     runner.start(state, 'listImages', [], context)
     return
   }
+  // Each update asks the runtime for its version, so it is delayed by the timeout if the runtime hangs.
+  if (state.isRuntimeHung && context.now - state.nodeReportedAt < STATUS_PERIOD + RUNTIME_REQUEST_TIMEOUT)
+    return
   syncNodeStatus(state, context, runner)
 }
 
