@@ -176,6 +176,17 @@ export const KNOWN_NODE_FAILURE_DIFFERENCES: readonly KnownDifference[] = [
     reason:
       'A real first attempt also waits for the node’s stale ARP entry to be invalidated. We have no ARP cache.',
   },
+  {
+    pattern: /^runtime-stopped, from the fault to NotReady: .*; ours 3\d(\.\d)?$/,
+    cause: 'chance',
+    reason: 'The first status update after the threshold of 30 s can be up to 10 s away.',
+  },
+  {
+    pattern: /^runtime-\w+, from the repair to Ready: .*; ours [0-5](\.\d)?$/,
+    cause: 'chosen',
+    reason:
+      'A real kubelet waits for its next status update, up to 10 s. Ours reports as soon as it has reconnected.',
+  },
 ]
 
 // ── with etcd failures ──────────────────────────────────────────────────────────────────────────────────────────────

@@ -31,6 +31,9 @@ export interface Side extends BaseSide {
 /** `cable` disconnects a node from everything. `firewall` drops only its packets to the control plane. */
 export type Partition = 'cable' | 'firewall'
 
+/** A `frozen` program has received SIGSTOP. */
+export type ProgramState = 'running' | 'stopped' | 'frozen'
+
 export interface KubectlResult {
   /** stderr, followed by stdout. */
   readonly output: string
@@ -43,6 +46,9 @@ export interface TimedSide extends BaseSide {
   now(): number
   advance(seconds: number): Promise<void>
   setKubelet(node: string, isOn: boolean): Promise<void>
+  setRuntime(node: string, state: ProgramState): Promise<void>
+  /** Sends SIGKILL to the only container of a Pod in `default`, without involving the runtime. */
+  killContainer(pod: string): Promise<void>
   setNetwork(node: string, partition: Partition, isConnected: boolean): Promise<void>
   /** Runs the real kubectl on a real cluster, and the built-in one in the simulation. `line` has no quotes. */
   kubectl(line: string): Promise<KubectlResult>
@@ -123,6 +129,16 @@ function createSimulatedSide({ api, control, advance }: SimulatedCluster): Side 
     settle: () => advance('15s'),
     setPower: (node, isOn) => setFault('host-down', node, isOn),
     setKubelet: (node, isOn) => setFault('process-down', `${node}/kubelet`, isOn),
+    setRuntime: (node, state) =>
+      setFault(
+        state === 'frozen' ? 'process-frozen' : 'process-down',
+        `${node}/containerd`,
+        state === 'running',
+      ),
+    async killContainer(pod) {
+      const body = { fault: 'container-crash', target: `default/${pod}`, exitCode: 137 }
+      await control.requestOrThrow('POST', '/faults', { body })
+    },
     setNetwork: (node, partition, isConnected) =>
       setFault('partition', partition === 'cable' ? node : `${node}~control-plane-1`, isConnected),
     async kubectl(line) {

@@ -17,7 +17,8 @@ const formatChanges = (states: readonly string[]): string =>
 const secondsBetween = (from: number | undefined, to: number | undefined) =>
   from === undefined || to === undefined ? 'never' : roundTime(to - from)
 
-const readyStatusOf = ({ status }: Node) => status.conditions?.find(({ type }) => type === 'Ready')?.status
+const readyConditionOf = ({ status }: Node) => status.conditions?.find(({ type }) => type === 'Ready')
+const readyStatusOf = (node: Node) => readyConditionOf(node)?.status
 const hasNoExecuteTaint = ({ spec }: Node): boolean =>
   spec.taints?.some(({ effect }) => effect === 'NoExecute') ?? false
 
@@ -101,6 +102,38 @@ function observeTimes(log: FailureLog): Observations {
   }
 }
 
+/** Returns nothing unless the kubelet itself has reported the failure, as it does for its runtime. */
+function observeRuntimeFailure(log: FailureLog): Observations {
+  const { failure, recovery } = log
+  const nodes = sliceToPhase(listVersions<Node>(log, 'Node', FAILING_NODE), failure)
+  const notReady = nodes.find(({ object }) => readyStatusOf(object) === 'False')
+  if (notReady === undefined) return {}
+  const messageOf = (node: Node): string => readyConditionOf(node)?.message ?? ''
+  const plegReports = nodes.filter(({ object }) => messageOf(object).includes('PLEG'))
+  const cache = recovery.pods.find(({ metadata }) => metadata.name === 'cache')
+  const exit = cache?.status.containerStatuses?.[0]?.lastState?.terminated
+  const notReadySince = readyConditionOf(notReady.object)?.lastTransitionTime ?? ''
+  const readyAgain = listVersions<Node>(log, 'Node', FAILING_NODE).find(
+    ({ at, object }) => at > recovery.startedAt && readyStatusOf(object) === 'True',
+  )
+  return {
+    'from the fault to NotReady': secondsBetween(failure.startedAt, notReady.at),
+    'from the fault to the unhealthy PLEG': secondsBetween(failure.startedAt, plegReports[0]?.at),
+    'from the repair to Ready': secondsBetween(recovery.startedAt, readyAgain?.at),
+    'Ready message': formatChanges(
+      nodes.map(({ object }) => messageOf(object).replace(/active \S+ ago/, 'active AGE ago')),
+    ),
+    'the PLEG’s age is updated': new Set(plegReports.map(({ object }) => messageOf(object))).size > 1,
+    'runtime version': formatChanges(
+      nodes.map(
+        ({ object }) => object.status.nodeInfo?.containerRuntimeVersion.replace(/\d.*/, 'VERSION') ?? '',
+      ),
+    ),
+    'exit of the killed container': `${exit?.reason} ${exit?.exitCode}`,
+    'the killed container exited before NotReady': (exit?.finishedAt ?? notReadySince) < notReadySince,
+  }
+}
+
 /** Masks ages and column widths. */
 const normalizeOutput = (output: string): string =>
   normalize(
@@ -118,5 +151,9 @@ export function observe(log: FailureLog): Observations {
     [`kubectl ${line}`, normalizeOutput(output)],
     [`duration of kubectl ${line}`, roundTime(seconds)],
   ])
-  return { ...observeTimes(log), ...Object.fromEntries([...phases, ...commands]) }
+  return {
+    ...observeTimes(log),
+    ...observeRuntimeFailure(log),
+    ...Object.fromEntries([...phases, ...commands]),
+  }
 }

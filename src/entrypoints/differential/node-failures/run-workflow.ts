@@ -4,7 +4,7 @@ import type { Event, KubeObject, Pod } from '../../../cluster/api/objects.ts'
 import type { ApiWrite } from '../audit-log.ts'
 import type { PodRow } from '../nodes/pod-watch.ts'
 import { PodWatch } from '../nodes/pod-watch.ts'
-import type { KubectlResult, TimedSide } from '../sides.ts'
+import type { KubectlResult, ProgramState, TimedSide } from '../sides.ts'
 import { readResources } from '../workflows/workflow.ts'
 import { WorkflowClient } from '../workflows/workflow-client.ts'
 import type { FailureWorkflow } from './workflows.ts'
@@ -41,6 +41,8 @@ const TICK_SECONDS = 0.5
 const TIMEOUT_SECONDS = 180
 /** Longer than the kubelet's status period of 10 s, and than the interval at which it retries an Event. */
 const SETTLE_SECONDS = 15
+/** Leaves the runtime time to stop before a container is killed. */
+const KILL_DELAY_SECONDS = 3
 
 export const isPodReady = ({ metadata, status }: Pod): boolean =>
   metadata.deletionTimestamp === undefined &&
@@ -76,6 +78,12 @@ export async function runFailure(side: TimedSide, { fault, seconds }: FailureWor
     await waitForPods('three ready Pods', (pods) => pods.length === 3 && pods.every(isPodReady))
     await wait(SETTLE_SECONDS)
   }
+  async function setRuntime(state: ProgramState): Promise<void> {
+    await side.setRuntime(FAILING_NODE, state)
+    if (state === 'running') return
+    await wait(KILL_DELAY_SECONDS)
+    await side.killContainer('cache')
+  }
   async function runPhase(isHealthy: boolean, waitForEnd: () => Promise<void>): Promise<Phase> {
     const oldVersions = (await client.list('events')).map(({ metadata }) => metadata.resourceVersion)
     await side.takeWrites()
@@ -84,6 +92,7 @@ export async function runFailure(side: TimedSide, { fault, seconds }: FailureWor
     if (fault === 'power') await side.setPower(FAILING_NODE, isHealthy)
     else if (fault === 'kubelet') await side.setKubelet(FAILING_NODE, isHealthy)
     else if (fault === 'cordon') await side.kubectl(`${isHealthy ? 'uncordon' : 'cordon'} ${FAILING_NODE}`)
+    else if (fault === 'stopped' || fault === 'frozen') await setRuntime(isHealthy ? 'running' : fault)
     else await side.setNetwork(FAILING_NODE, fault, isHealthy)
     await waitForEnd()
     const events = await client.list<Event>('events')

@@ -7,9 +7,12 @@ export const FAILING_NODE = 'node-2'
 /** Shorter than the default of 300 s, which `nodes/lost-node.yaml` covers, so that a run takes two minutes. */
 const TOLERATION_SECONDS = 20
 
+/** The state of containerd. While it lasts, the container of the Pod `cache` is killed. */
+type RuntimeFault = 'stopped' | 'frozen'
+
 export interface FailureWorkflow {
   readonly name: string
-  readonly fault: 'power' | Partition | 'kubelet' | 'cordon'
+  readonly fault: 'power' | Partition | 'kubelet' | 'cordon' | RuntimeFault
   /** How long the fault lasts. By default, it lasts until an evicted Pod has been replaced. */
   readonly seconds?: number
 }
@@ -21,6 +24,10 @@ export const FAILURE_WORKFLOWS: readonly FailureWorkflow[] = [
   { name: 'partition-from-control-plane', fault: 'firewall' },
   { name: 'kubelet-stopped', fault: 'kubelet' },
   { name: 'cordon', fault: 'cordon', seconds: 15 },
+  // Long enough for two status updates that each wait two minutes for the runtime.
+  { name: 'runtime-frozen', fault: 'frozen', seconds: 280 },
+  // Longer than the three minutes after which the PLEG is unhealthy.
+  { name: 'runtime-stopped', fault: 'stopped', seconds: 210 },
 ]
 
 const container = { sh: "echo started; trap 'exit 0' TERM; sleep 9999 & wait" }

@@ -1,6 +1,6 @@
 #!/bin/bash
 # node.sh NAME: boots a node from the configuration and disk in the current directory, in dedicated namespaces and a cgroup.
-# Killing this process simulates a power failure. The kubelet stays stopped while the file `kubelet.off` exists.
+# Killing this process simulates a power failure.
 set -eu
 name=$1
 
@@ -51,15 +51,27 @@ ip -batch network
 echo 1 >/proc/sys/net/ipv4/ip_forward
 echo 1 >/proc/sys/net/bridge/bridge-nf-call-iptables
 
-containerd --config containerd.toml >>containerd.log 2>&1 &
+# supervise PROGRAM ARGUMENT…: keeps a program in the state that the file PROGRAM.state names.
+supervise() {
+  local file=$1.state pid
+  while :; do
+    while [ "$(<"$file")" = stopped ]; do sleep 0.5; done
+    "$@" >>"$1.log" 2>&1 &
+    pid=$!
+    while kill -0 $pid 2>/dev/null; do
+      case $(<"$file") in
+      running) kill -CONT $pid ;;
+      frozen) kill -STOP $pid ;;
+      stopped) kill -TERM $pid && break ;;
+      esac || true
+      sleep 0.5
+    done
+    wait $pid || true
+    sleep 0.5
+  done
+}
+
+supervise containerd --config containerd.toml &
 kube-proxy --config kube-proxy.json >>kube-proxy.log 2>&1 &
 until [ -S /run/containerd/containerd.sock ]; do sleep 0.1; done
-while :; do
-  kubelet --config kubelet.json --kubeconfig kubelet.kubeconfig --node-ip "$ADDRESS" >>kubelet.log 2>&1 &
-  kubelet=$!
-  while [ ! -e kubelet.off ] && kill -0 $kubelet 2>/dev/null; do sleep 0.5; done
-  kill $kubelet 2>/dev/null || true
-  wait $kubelet || true
-  while [ -e kubelet.off ]; do sleep 0.5; done
-  sleep 0.5
-done
+supervise kubelet --config kubelet.json --kubeconfig kubelet.kubeconfig --node-ip "$ADDRESS"

@@ -4,12 +4,12 @@
 import type { ChildProcess } from 'node:child_process'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, openSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, openSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { RealControlPlane } from '../real-control-plane.ts'
 import { findProgram } from '../real-programs.ts'
-import type { Partition } from '../sides.ts'
+import type { Partition, ProgramState } from '../sides.ts'
 import { SCRIPTS_DIRECTORY } from './sandbox.ts'
 
 export const BRIDGE = 'cluster'
@@ -101,6 +101,8 @@ export class RealNode {
     this.folder = join(folder, this.name)
     const others = allNodeNumbers.filter((other) => other !== number)
     const files = {
+      'kubelet.state': 'running',
+      'containerd.state': 'running',
       'kubelet.json': JSON.stringify(KUBELET_CONFIG),
       'kubelet.kubeconfig': controlPlane.buildKubeconfig(`system:node:${this.name}`),
       'kube-proxy.json': JSON.stringify(KUBE_PROXY_CONFIG),
@@ -157,11 +159,9 @@ export class RealNode {
       runIpCommands(`link set ${this.name} ${isConnected ? `master ${BRIDGE} arp on` : 'nomaster arp off'}`)
   }
 
-  /** Starts or stops the kubelet through a marker file that `node.sh` checks. */
-  setKubelet(isOn: boolean): void {
-    const file = join(this.folder, 'kubelet.off')
-    if (isOn) rmSync(file)
-    else writeFileSync(file, '')
+  /** Takes effect within half a second, when `node.sh` reads the file. */
+  setState(program: 'kubelet' | 'containerd', state: ProgramState): void {
+    writeFileSync(join(this.folder, `${program}.state`), state)
   }
 
   /** Returns the tail of each component's log. */

@@ -1,6 +1,6 @@
 // Implements `TimedSide` with a real control plane and real nodes. It must run inside the sandbox, whose
 // network it configures.
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -60,6 +60,14 @@ function runKubectl(kubeconfig: string, line: string): Promise<KubectlResult> {
   )
 }
 
+/** Finds the container's processes by their host name. Only the sandbox's processes are visible in /proc. */
+function killContainer(pod: string): void {
+  const { stdout } = spawnSync('bash', ['-c', `grep -lzx HOSTNAME=${pod} /proc/[0-9]*/environ`])
+  const pids = String(stdout).match(/\d+/g)
+  if (pids === null) throw new Error(`The Pod ${pod} has no process.`)
+  spawnSync('bash', ['-c', `kill -KILL ${pids.join(' ')}`])
+}
+
 /** Waits until the initial taint has been removed from every node. */
 async function waitForReadyNodes(api: ApiClient, nodes: readonly RealNode[]): Promise<void> {
   for (const deadline = Date.now() + BOOT_TIMEOUT_MILLIS; Date.now() < deadline; await sleep(500)) {
@@ -101,7 +109,9 @@ export async function withRealNodes<T>(nodeCount: number, run: (side: TimedSide)
     now: () => performance.now() / 1_000,
     advance: (seconds) => sleep(seconds * 1_000),
     setPower: (name, isOn) => (isOn ? getNode(name).powerOn() : getNode(name).powerOff()),
-    setKubelet: async (name, isOn) => getNode(name).setKubelet(isOn),
+    setKubelet: async (name, isOn) => getNode(name).setState('kubelet', isOn ? 'running' : 'stopped'),
+    setRuntime: async (name, state) => getNode(name).setState('containerd', state),
+    killContainer: async (pod) => killContainer(pod),
     setNetwork: async (name, partition, isConnected) => getNode(name).setNetwork(partition, isConnected),
     kubectl: (line) => runKubectl(kubeconfig, line),
     startRequests: (service) => startRequests(api, service),
