@@ -90,7 +90,6 @@ test('“Create a Pod” plays steps 1 to 13.3 in order, and positions each badg
   expect((await observedHeadings.jsonValue()).join()).toContain('Step 13 of 13')
   await page.evaluate(() => window.vitrine!.pause())
   await waitForAnimations(page)
-  // The three nodes have equal scores, so the scheduler picks one at random.
   const node = /node-\d/.exec(await getStepCaption(page).innerText())?.[0]
   expect(await listWebPods(vitrine)).toEqual([`Running on ${node}`])
 

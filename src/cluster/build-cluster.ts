@@ -105,11 +105,15 @@ export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.f
   ),
 )
 
-const buildNodeCapacity = ({ machineSize }: ClusterProfile): KubeletConfig['capacity'] => ({
-  ...machineSize,
-  pods: '110',
-  'ephemeral-storage': `${DISK_GIBIBYTES}Gi`,
-})
+function buildNodeCapacity(
+  name: string,
+  { machineSize, nodeCpus }: ClusterProfile,
+): KubeletConfig['capacity'] {
+  const machine = parseMachineName(name)
+  const cpus = machine?.role === 'node' ? nodeCpus?.[machine.number - 1] : undefined
+  const cpu = String(cpus ?? machineSize.cpu)
+  return { ...machineSize, cpu, pods: '110', 'ephemeral-storage': `${DISK_GIBIBYTES}Gi` }
+}
 
 const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane'
 /** The labels and taints that `kubeadm init` applies to control plane nodes. */
@@ -472,7 +476,7 @@ function buildNode(simulator: Simulator, name: string, options: NodeOptions, boo
   const kubeletConfig = {
     node: name,
     apiserver: address,
-    capacity: buildNodeCapacity(profile),
+    capacity: buildNodeCapacity(name, profile),
     profile,
     ...labelsAndTaints,
   }

@@ -13,6 +13,8 @@ export interface ScenarioTopology extends Topology, MachineOptions {
    * True for a practice cluster, which imitates those of online training platforms and certification exams.
    */
   readonly practice?: boolean | undefined
+  /** The CPUs of the first node, the second and so on. Ignored if `nodeCpu` is set. */
+  readonly nodeCpus?: readonly number[] | undefined
   /** True if the cluster identifies itself as k3s. */
   readonly k3s?: boolean | undefined
   /** True if the PersistentVolumeClaims of a practice cluster are backed by network disks. */
@@ -87,7 +89,7 @@ function selectBaseProfile({ profile, practice, k3s, networkDisks }: ProfileOpti
 }
 
 export function resolveProfile(options: ProfileOptions): ClusterProfile {
-  const { proxyMode, podNetwork, coreDns, zones, nodeCpu, nodeMemory, startSeconds } = options
+  const { proxyMode, podNetwork, coreDns, zones, nodeCpu, nodeCpus, nodeMemory, startSeconds } = options
   const profile = selectBaseProfile(options)
   const { cpu, memory } = profile.machineSize
   return {
@@ -96,6 +98,7 @@ export function resolveProfile(options: ProfileOptions): ClusterProfile {
       cpu: canonicalizeQuantity(String(nodeCpu ?? cpu)) ?? cpu,
       memory: canonicalizeQuantity(nodeMemory ?? memory) ?? memory,
     },
+    ...(nodeCpus !== undefined && nodeCpu === undefined && { nodeCpus }),
     ...(zones !== undefined && { zones }),
     ...(profile.stubs !== undefined && startSeconds !== undefined && { stubs: { startSeconds } }),
     ...(proxyMode && { proxyMode }),
@@ -114,6 +117,7 @@ export function toClusterTopology(topology: ScenarioTopology): Topology {
     profile,
     zones: _zones,
     nodeCpu: _cpu,
+    nodeCpus: _cpus,
     nodeMemory: _memory,
     startSeconds: _start,
     ...clusterTopology

@@ -14,6 +14,8 @@ export interface ClusterProfile {
   readonly naming: NamingScheme
   /** The CPU and memory of each machine, as resource quantities. */
   readonly machineSize: { readonly cpu: string; readonly memory: string }
+  /** The CPUs of the first worker node, the second and so on. They replace `machineSize.cpu`. */
+  readonly nodeCpus?: readonly number[]
   /**
    * The number of zones to spread the nodes across. If unset, nodes have no zone. Control plane nodes never
    * have one.

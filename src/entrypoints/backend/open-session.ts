@@ -91,7 +91,7 @@ export function openScenario(
   const { topology } = baseScenario
   const isFreePlay = attached !== null || options.free === true
   const scenario = applyScenarioOverrides(baseScenario, {
-    size: { ...options, ...shared, machines: machines ?? {} },
+    size: { ...options, ...shared, machines: machines ?? {}, nodeCpus: (shared ?? topology).nodeCpus },
     images: imageOverrides === undefined ? undefined : getModule('scenarioFile').parseImages(imageOverrides),
     hasCustomClock: startTime !== undefined,
     // Lessons are disabled on an attached cluster, because other clients use it.

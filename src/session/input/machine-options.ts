@@ -4,6 +4,7 @@ import * as z from 'zod/mini'
 import { canonicalizeQuantity, milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
 import { MAX_ZONES } from '../../cluster/api/zones.ts'
 import { intInRange } from './basic-schemas.ts'
+import { LIMITS } from './limits.ts'
 
 const GIBIBYTE = 1024 ** 3
 
@@ -17,6 +18,9 @@ function isQuantityInRange(
   if (text.length > 32 || canonicalizeQuantity(text) === undefined) return false
   return parse(text) >= min && parse(text) <= max
 }
+
+/** The CPUs of each node, in order. */
+export const nodeCpus = z.optional(z.array(intInRange(1, 1024)).check(z.maxLength(LIMITS.nodes)))
 
 export const machineOptions = z.strictObject({
   zones: z

@@ -3,7 +3,8 @@
 import type { OpenOptions } from '../protocol/calls.ts'
 import type { Scenario } from './scenario-schema.ts'
 
-type ClusterSize = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters' | 'machines'>
+type ClusterSize = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters' | 'machines'> &
+  Pick<Scenario['topology'], 'nodeCpus'>
 
 interface ScenarioOverrides {
   readonly size: ClusterSize
@@ -29,6 +30,7 @@ export function applyScenarioOverrides(
     topology: {
       ...topology,
       ...size.machines,
+      nodeCpus: size.nodeCpus,
       controlPlanes,
       nodes,
       etcd,

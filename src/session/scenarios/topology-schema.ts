@@ -3,7 +3,7 @@
 import * as z from 'zod/mini'
 import { intInRange } from '../input/basic-schemas.ts'
 import { CONTROL_PLANE_SIZES, ETCD_SIZES, LIMITS } from '../input/limits.ts'
-import { machineOptions } from '../input/machine-options.ts'
+import { machineOptions, nodeCpus } from '../input/machine-options.ts'
 import { imageOverrides } from './images-schema.ts'
 import { list, name } from './scenario-values.ts'
 
@@ -42,6 +42,9 @@ export const topology = z.strictObject({
         'The nodes that receive external traffic. A load balancer uses them in turn and skips unresponsive ones. Default: all nodes.',
       ),
     ),
+  nodeCpus: nodeCpus.check(
+    z.describe('The CPUs of the first node, the second and so on. Ignored if `nodeCpu` is set.'),
+  ),
   images: z.optional(imageOverrides),
   ...machineOptions.shape,
 })

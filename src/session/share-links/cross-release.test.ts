@@ -111,6 +111,22 @@ describe('files from 9b461a413', () => {
   })
 })
 
+test('the start page’s nodes have different sizes, except in a session from bafee563e', async () => {
+  const listCpus = (backend: SessionBackend) =>
+    backend.call('kubectl', [{ line: 'kubectl get nodes -o jsonpath={..capacity.cpu}' }]).stdout
+  const reopen = async (backend: SessionBackend) =>
+    (await open({ shared: backend.call('share', []) })).backend
+  const { backend: current } = await open({ scenario: 'shop', free: true })
+  const { backend: old } = await open({ shared: OLD_LINKS.bafee563e.startPage, free: true })
+  expect(readyPods(old, 'shop-').map(({ name, node }) => `${name.slice(-5)} ${node}`)).toEqual([
+    'kw7qc node-1',
+    'ktwt7 node-2',
+    'bc2w7 node-3',
+  ])
+  expect(listCpus(await reopen(current))).toBe('4 3 2')
+  expect(listCpus(await reopen(old))).toBe('2 2 2')
+})
+
 test('detects a diverged history from the commands of an old link', async () => {
   expect((await open({ shared: OLD_LINKS.build15.lab })).replay?.history).toBe('different')
 })

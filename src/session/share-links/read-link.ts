@@ -7,7 +7,7 @@ import { CommandError } from '../input/command-error.ts'
 import { externalRequest } from '../input/external-request.ts'
 import { forwardedRequest } from '../input/forwarded-request.ts'
 import { CONTROL_PLANE_SIZES, ETCD_SIZES, LIMITS } from '../input/limits.ts'
-import { machineOptions } from '../input/machine-options.ts'
+import { machineOptions, nodeCpus } from '../input/machine-options.ts'
 import { networkModes } from '../input/network-modes.ts'
 import { programResponse } from '../input/program-response.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
@@ -88,6 +88,7 @@ const sharedSession = z.strictObject({
   etcd: z.optional(z.literal(ETCD_SIZES)),
   masters: z.optional(z.literal(CONTROL_PLANE_SIZES)),
   machines: z.optional(machineOptions),
+  nodeCpus,
   cursor: intInRange(0, LIMITS.historyMicros),
   commands: z.array(stampedCommand).check(z.maxLength(LIMITS.historyCommands)),
   lesson: z.optional(

@@ -39,6 +39,8 @@ export interface SharedSession {
   /** The number of control plane nodes. */
   readonly masters?: (typeof CONTROL_PLANE_SIZES)[number]
   readonly machines?: MachineOptions
+  /** Replaces the scenario's, even if it is absent: the start page had identical nodes up to version 0.8. */
+  readonly nodeCpus?: number[] | undefined
   readonly cursor: number
   readonly commands: readonly StampedCommand[]
   /** The learner's position in the lesson. Absent if the scenario has no lesson. */
@@ -114,7 +116,7 @@ export function serializeSession(
   cursor = session.cursor,
 ): string {
   const { scenario, seed, actions, declaredSize, bootedAt } = session
-  const { nodes, etcd, controlPlanes } = scenario.topology
+  const { nodes, etcd, controlPlanes, nodeCpus } = scenario.topology
   const size = {
     ...(nodes === declaredSize.nodes ? {} : { nodes }),
     ...(etcd === declaredSize.etcd ? {} : { etcd }),
@@ -126,6 +128,7 @@ export function serializeSession(
     scenario: scenario.name,
     seed,
     ...size,
+    nodeCpus,
     cursor,
     commands,
     ...(lesson === null ? {} : { lesson }),

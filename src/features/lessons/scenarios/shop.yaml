@@ -6,7 +6,8 @@ about:
   en: Three replicas serve a steady stream of requests. Power off a machine, and watch the cluster recover.
   zh-CN: 三个副本正在持续处理请求。关掉一台机器，看看集群如何恢复。
 seed: 11
-topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
+# One replica is a different load for each node, so the scheduler has a real choice for the next Pod.
+topology: { controlPlanes: 1, etcd: 3, nodes: 3, nodeCpus: [4, 3, 2] }
 settle: 20s
 prepare:
   - kubectl: create -f shop.yaml

@@ -47,18 +47,25 @@ test('a Pod hasn’t started while its init container runs', () => {
   expect(shop.wait(20)?.caption.heading.en).toMatch('app started')
 })
 
-test('“Create a Pod” explains its ReplicaSet and a tie, and ends with the Pod counted as ready', () => {
+test('“Create a Pod” explains its ReplicaSet and the choice of a node, and ends with the Pod counted as ready', () => {
   shop.rewind()
   shop.createWeb()
   shop.backend.call('seek', [{ step: '1' }])
   expect(shop.caption).toMatch('its controller creates them')
   shop.backend.call('seek', [{ step: '8' }])
-  expect(shop.caption).toMatch('3 tie for the highest score')
+  expect(shop.caption).toMatch(/picks node-1.*More free CPU and memory/s)
   shop.playToEnd()
   expect(shop.diagram.workloads.get('replicasets/default/web')?.progress).toMatchObject({ ready: 1 })
   createPod({ nodeSelector: { 'kubernetes.io/hostname': 'node-1' } })
   shop.backend.call('seek', [{ step: '8' }])
   expect(shop.caption).not.toMatch(' tie ')
+})
+
+test('“Create a Pod” explains a tie between identical nodes', async () => {
+  const identicalNodes = await FollowedCluster.open({ machines: { nodeCpu: 2 } })
+  identicalNodes.createWeb()
+  identicalNodes.backend.call('seek', [{ step: '8' }])
+  expect(identicalNodes.caption).toMatch('3 tie for the highest score')
 })
 
 test('after two overlapping failures, the result counts the failed requests of both', () => {

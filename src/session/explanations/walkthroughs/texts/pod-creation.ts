@@ -130,8 +130,8 @@ export const steps: Readonly<Record<StepId, (names: StepNames) => Explanation>> 
             `调度器先过滤节点再打分。${ties} 个节点并列最高分，所以从中随机选择一个。`,
           )
         : text(
-            'It filters the nodes, then scores those that fit.',
-            '调度器先过滤掉不满足条件的节点，再给候选节点打分。',
+            'It filters the nodes, then scores those that fit. More free CPU and memory scores higher.',
+            '调度器先过滤节点再打分。未分配的 CPU 和内存越多，得分越高。',
           ),
   }),
   '9': ({ node }) => ({
