@@ -300,6 +300,16 @@ function isProbeMisconfigured(
   )
 }
 
+/** True if the probe can't succeed until the node's runtime returns, to run its command or restart its container. */
+function isProbeWaitingForRuntime({ view }: ClusterIndex, pod: Pod, name: string, probe: ProbeKind): boolean {
+  const runtime = view.diagram.processes.get(`${pod.spec.nodeName}/containerd`)
+  if (runtime === undefined || (runtime.up && !runtime.frozen)) return false
+  const container = view.diagram.pods.get(pod.metadata.uid)?.containers.find((other) => other.name === name)
+  return (
+    container?.state !== 'running' || findContainer(pod.spec, name)?.[`${probe}Probe`]?.exec !== undefined
+  )
+}
+
 function diagnoseProbeFailure(
   cluster: ClusterIndex,
   pod: Pod,
@@ -326,7 +336,10 @@ function diagnoseProbeFailure(
       ? cluster.microsSinceRepair() > STARTUP_TOLERANCE.micros
       : cluster.microsSince((state?.terminated ?? lastState?.terminated)?.startedAt) <
         cluster.microsSinceRepair()
-  const isTemplateAtFault = cluster.isAfterLastRepair(failure) || hadTimeToProbe || isMisconfigured
+  const isTemplateAtFault =
+    isMisconfigured ||
+    ((cluster.isAfterLastRepair(failure) || hadTimeToProbe) &&
+      !isProbeWaitingForRuntime(cluster, pod, name, probe))
   const refusedPort = /port (\d+): connection refused/.exec(message)?.[1]
   return firstNonEmpty(
     () => findProbeFaults(cluster, pod),

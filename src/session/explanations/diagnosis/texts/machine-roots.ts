@@ -142,7 +142,7 @@ export const MACHINE_ROOTS = {
   }),
   'manifest-missing': (subject, { host }: { host: string }) => ({
     text: text(`${subject.en} has no static Pod`, `${subject.zh} 没有静态 Pod`),
-    detail: text('Its manifest is missing or unreadable', '清单文件缺失或无法解析'),
+    detail: text('Its manifest is missing or invalid', '清单文件缺失或无效'),
     why: text(
       'With kubeadm, the control plane runs as static Pods, which the kubelet starts from `/etc/kubernetes/manifests`.',
       'kubeadm 集群的控制平面以静态 Pod 运行，由 kubelet 按 `/etc/kubernetes/manifests` 里的清单启动。',
