@@ -61,7 +61,7 @@ jobs:
           init-shell: none
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - run: '"$RUNNER_TEMP/bin/micromamba" create -y -p .cache/control-plane -c conda-forge kubernetes-server=1.34'
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server iptables iproute2
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server etcd-client iptables iproute2
       # kube-proxy runs in a user namespace, which Ubuntu restricts and from which kernel modules can't be loaded.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 && sudo modprobe -a iptable_filter iptable_nat iptable_mangle
       - run: npm run test:differential -- --seed ${{ github.run_number }}
