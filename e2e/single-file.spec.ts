@@ -305,7 +305,7 @@ test('explains why a feature is unavailable when opened from disk', async ({
   expectedErrors,
 }) => {
   await expect((await openCopy('?file=beside.yaml')).notices).toContainText(
-    en.app.notInSingleFile('beside.yaml'),
+    en.app.notInSingleFile('beside.yaml').replaceAll('`', ''),
   )
   expectedErrors.push(en.app.cannotAttach)
   await expect((await openCopy('?attached=1')).page.getByText(en.app.cannotAttach)).toBeVisible()

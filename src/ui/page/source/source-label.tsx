@@ -38,7 +38,7 @@ export function SourceLabel({ isCompact = false }: { readonly isCompact?: boolea
     </Button>
   )
   return (
-    <div className="source-label" role="note" aria-label={texts.name} data-compact={isCompact}>
+    <section className="source-label" aria-label={texts.name} data-compact={isCompact}>
       {isCompact ? (
         renderOpener(title)
       ) : (
@@ -55,6 +55,6 @@ export function SourceLabel({ isCompact = false }: { readonly isCompact?: boolea
         </>
       )}
       {isOpen ? <SourceDialog title={title} about={about} onClose={() => closeDialog(DIALOG)} /> : null}
-    </div>
+    </section>
   )
 }
