@@ -67,10 +67,7 @@ function replaceFragment(fragment: string): string {
 
 function takeSavedSession(): SavedSession | null {
   const passedSession = getPassedSession()
-  if (passedSession !== undefined) {
-    window.history.replaceState(null, '')
-    return parseSession(passedSession)
-  }
+  if (passedSession !== undefined) return parseSession(passedSession)
   if (window.location.hash === RESUME_FRAGMENT) {
     const lab = loadLastLab()
     initialFragment = lab?.initialFragment ?? ''
@@ -100,7 +97,15 @@ async function openSavedSession({ text, timelines, isOwn }: SavedSession, exerci
  */
 export async function restoreSession(exercise?: OpenOptions['exercise']): Promise<boolean> {
   const saved = takeSavedSession()
-  if (saved === null) return false
+  try {
+    return saved !== null && (await reopen(saved, exercise))
+  } finally {
+    // Until it has opened, the history entry has the only copy, and the user may leave at a limit of the budget.
+    if (getPassedSession() !== undefined) window.history.replaceState(null, '')
+  }
+}
+
+async function reopen(saved: SavedSession, exercise: OpenOptions['exercise']): Promise<boolean> {
   const texts = currentAutosaveTexts()
   const { dropScreen } = useMode.getState()
   latestSession = saved

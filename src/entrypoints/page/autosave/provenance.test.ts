@@ -130,3 +130,14 @@ describe('work saved by bafee563e', () => {
     expect(useProgress.getState().won).toEqual([])
   })
 })
+
+test('a session stays in the history entry until it has opened', async () => {
+  const { restoreSession } = await import('./autosave.ts')
+  const { url, session } = OLD.sessions.lab
+  visit(url)
+  history.state = { session }
+  const restored = restoreSession()
+  expect(history.state).toEqual({ session })
+  await restored
+  expect(history.state).toBeNull()
+})
