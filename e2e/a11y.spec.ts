@@ -2,7 +2,7 @@
 // motion, offline use, a strict Content-Security-Policy, and hosting under any path.
 
 import { contentSecurityMeta, securityHeaders } from '../scripts/build/content-security.mjs'
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
 import { serveUnderBasePath } from './static-host.ts'
 import { collectPageErrors, expect, languages, test, VitrinePage } from './vitrine-page.ts'

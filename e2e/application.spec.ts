@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs'
 import { randomApplication } from '../src/session/testing/random-application.ts'
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { applicationTexts } from '../src/ui/views/application/texts.ts'
 import { expectAccessible } from './accessible.ts'
 import { findTextLayoutViolations } from './text-overlap.ts'

@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { ROUNDS } from '../src/session/protocol/creation-steps.ts'
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { expectAccessible, waitForAnimations } from './accessible.ts'
 import { findIllegibleFigureText } from './figure-legibility.ts'
 import { expect, languages, test, VitrinePage } from './vitrine-page.ts'

@@ -3,7 +3,7 @@
 // A lesson is simulated once. Because a resize costs more than a step, each screen then goes through
 // the recorded steps: forward in one language, and backward in the other.
 
-import { sampleRowsWithChanged } from '../src/session/testing/sample.ts'
+import { sampleRowsWithChanged } from '../src/simulator/testing/sample.ts'
 import { POD_APPEARANCES } from '../src/ui/drawing/shapes/appearances.ts'
 import { findBrokenWords } from './broken-words.ts'
 import { findContrastViolations } from './contrast-violations.ts'

@@ -2,7 +2,7 @@
 // the keyboard and, in `npm run test:full`, once on a phone.
 
 import type { Locator, Page } from '@playwright/test'
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import type { Prompt } from './lesson-prompt.ts'
 import { EDITOR_KEYSTROKES, readPrompt } from './lesson-prompt.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'

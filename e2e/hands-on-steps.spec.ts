@@ -1,6 +1,6 @@
 // Tests the hands-on steps in which the learner types a command or toggles a switch.
 
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
 import { lessons } from './lesson-list.ts'
 import { expect, test } from './vitrine-page.ts'

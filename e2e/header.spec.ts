@@ -1,7 +1,7 @@
 // Tests the shared header, which gives every page one-click access to the learning path, the search and the
 // lab.
 
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 

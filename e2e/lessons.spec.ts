@@ -2,7 +2,7 @@
 // the elements it mentions must be visible. The language is switched halfway through each lesson.
 
 import { countWords } from '../src/features/lessons/ui/lesson/reading-time.ts'
-import { sampleRows, sampleRowsWithChanged } from '../src/session/testing/sample.ts'
+import { sampleRows, sampleRowsWithChanged } from '../src/simulator/testing/sample.ts'
 import { pathTexts } from '../src/ui/course/learning-path/texts.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'

@@ -4,7 +4,7 @@
 import type { Page } from '@playwright/test'
 import { buildLessonStepText } from '../src/features/lessons/model/lesson-steps.ts'
 import { selectLead, splitSentences } from '../src/features/lessons/ui/slides/lead.ts'
-import { sampleRows } from '../src/session/testing/sample.ts'
+import { sampleRows } from '../src/simulator/testing/sample.ts'
 import { findBrokenWords } from './broken-words.ts'
 import { lessons } from './lesson-list.ts'
 import { findSlideOverflows } from './slide-overflow.ts'

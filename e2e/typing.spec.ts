@@ -1,7 +1,7 @@
 // Typed text always goes to the terminal, even after a click anywhere on the page.
 
 import type { Page } from '@playwright/test'
-import { isFullRun, sampleRows } from '../src/session/testing/sample.ts'
+import { isFullRun, sampleRows } from '../src/simulator/testing/sample.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 

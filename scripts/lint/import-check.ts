@@ -92,6 +92,9 @@ function checkTopFolderOrder(importRef: Import): readonly string[] {
   ]
 }
 
+/** The tests of these folders follow the order too, so that `npm test` doesn't run them after a change to the page. */
+const ORDERED_TEST_FOLDERS = /^src\/(cluster|tools|checks)\//
+
 /** One import can break several of these rules, so only the first violation is reported. */
 const checkAllowedTarget = (importRef: Import): readonly string[] =>
   [...checkLayer(importRef), ...checkTopFolderOrder(importRef), ...checkGuardedPackage(importRef)].slice(0, 1)
@@ -213,6 +216,7 @@ export function checkImports(files: readonly SourceFile[]): ImportReport {
         (importRef) => `${formatLocation(importRef)}: ${importRef.to} does not exist.`,
       ),
       ...testImports.filter(({ to }) => /\.test\.tsx?$/.test(to)).flatMap(checkImportOfTest),
+      ...testImports.filter(({ from }) => ORDERED_TEST_FOLDERS.test(from)).flatMap(checkTopFolderOrder),
       ...productionImports.flatMap((importRef) => [
         ...checkAllowedTarget(importRef),
         ...checkSiblings(importRef),

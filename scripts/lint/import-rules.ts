@@ -340,7 +340,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/entrypoints/test-kit/',
     imports: [USER_FILES, 'src/cluster/api/edit-distance.ts'],
-    types: [PROTOCOL, ...featureSharedFolders],
+    types: [PROTOCOL, 'src/cluster/api/machine-options.ts', ...featureSharedFolders],
     packages: [
       'node:async_hooks',
       'node:child_process',

@@ -228,3 +228,9 @@ test.each([
 ])('%s is rejected because it bypasses the guarded file reader or decompressor', (text) => {
   expect(lint({ 'src/entrypoints/cli/a.ts': text })).toEqual([expect.stringContaining('may not')])
 })
+
+test('a test of the cluster may not import from a layer above it', () => {
+  const text = "import { x } from '/src/entrypoints/backend/lazy-code.ts'"
+  expect(lint({ 'src/cluster/etcd/member.test.ts': text })[0]).toContain('cluster/ may not import')
+  expect(lint({ 'src/session/session.test.ts': text })).toEqual([])
+})

@@ -1,7 +1,7 @@
 // Compares `Register` with a brute-force search over all operation orders, using short random histories, both
 // valid and invalid.
 import { expect, test } from 'vitest'
-import { Random } from '../entrypoints/fuzzer/random.ts'
+import { Random } from '../simulator/random-choices.ts'
 import type { Operation, OperationOutcome, RegisterValue } from './register.ts'
 import { Register } from './register.ts'
 

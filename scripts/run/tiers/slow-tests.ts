@@ -9,7 +9,7 @@ export const EXPENSIVE_IMPORTS = [
   // Booting a cluster, or even a single apiserver or node, requires the simulator.
   'src/simulator/simulator.ts',
   // Only tests with large tables of cases import this.
-  'src/session/testing/sample.ts',
+  'src/simulator/testing/sample.ts',
   // Starts a program or a thread, whose imports this rule can't see.
   'node:child_process',
   'node:worker_threads',

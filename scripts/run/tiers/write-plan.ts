@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { findUnpushedFiles } from '../../../src/session/testing/changed-files.ts'
+import { findUnpushedFiles } from '../../../src/simulator/testing/changed-files.ts'
 import { readSources } from '../../lint/source-tree.ts'
 import { root } from '../install.mjs'
 import { WORKERS } from '../workers.mjs'

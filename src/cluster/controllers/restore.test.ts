@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { lazyCode } from '../../entrypoints/backend/lazy-code.ts'
 import type { ProcessDefinition } from '../../simulator/process.ts'
 import { Simulator } from '../../simulator/simulator.ts'
 import { apiserver } from '../apiserver/index.ts'
 import { etcdMember } from '../etcd/member.ts'
 import { createClusterNetwork } from '../network/network.ts'
+import { lazyCode } from '../testing/lazy-code.ts'
 import { createDefaultControllerManager } from './index.ts'
 import { Cluster } from './testing/cluster.ts'
 

@@ -2,13 +2,13 @@
 // its desired state after the restart. The points are sampled from the message deliveries, and
 // `npm test -- --all` tests every fifth delivery.
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../session/testing/sample.ts'
 import type { Checkpoint } from '../../simulator/checkpoint.ts'
 import type { FaultPrimitive } from '../../simulator/fault-primitives.ts'
 import { micros, seconds } from '../../simulator/micros.ts'
 import type { ProcessId } from '../../simulator/process.ts'
 import { hostName } from '../../simulator/process.ts'
 import { Simulator } from '../../simulator/simulator.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import type { ContainerdState } from './runtime/index.ts'
 import { APISERVER, CNI, CONTAINERD, KUBELET, NodeWorld } from './testing/node-world.ts'
 

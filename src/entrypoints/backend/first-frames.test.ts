@@ -1,7 +1,7 @@
 // The build stores the first frame of each scenario. `npm test -- --all` compares a sample of them.
 import { expect, test } from 'vitest'
 import firstFrames from '../../features/lessons/scenarios/index.ts?first-frames'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { SessionBackend } from './session-backend.ts'
 
 test.each(sampleRows(Object.entries(firstFrames), 8))(

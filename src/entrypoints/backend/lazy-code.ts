@@ -9,7 +9,7 @@ import type { LazyModuleKey } from '../../simulator/lazy-code.ts'
 import { LazyCode } from '../../simulator/lazy-code.ts'
 import { LAZY_JQ } from '../../tools/jq/lazy.ts'
 import { LAZY_KUBECTL } from '../../tools/kubectl/commands/lazy.ts'
-import { LAZY_HELM, LAZY_TOOLS } from '../../tools/programs/lazy.ts'
+import { getInstalledFiles, LAZY_HELM, LAZY_TOOLS } from '../../tools/programs/lazy.ts'
 
 /** The code that this thread has loaded. All sessions of the thread share it, as they share its modules. */
 export const lazyCode = new LazyCode()
@@ -19,12 +19,24 @@ const createLoader = <T>(key: LazyModuleKey<T>, load: () => Promise<NoInfer<T>>)
 
 /** Maps the name of each module to a function that imports and registers it, and can be called again. */
 export const SIMULATION_MODULES: Readonly<Record<string, () => Promise<unknown>>> = Object.fromEntries([
-  createLoader(LAZY_KUBECTL, async () => (await import('./modules/kubectl.ts')).KUBECTL),
-  createLoader(LAZY_VALIDATION, async () => (await import('./modules/validation.ts')).VALIDATION_BY_KIND),
-  createLoader(LAZY_APISERVER, async () => (await import('./modules/apiserver.ts')).APISERVER),
-  createLoader(LAZY_CONTROLLERS, async () => (await import('./modules/controllers.ts')).CONTROLLERS),
-  createLoader(LAZY_PROGRAMS, async () => (await import('./modules/programs.ts')).PROGRAMS),
-  createLoader(LAZY_NODE, async () => (await import('./modules/node.ts')).NODE),
+  createLoader(LAZY_KUBECTL, async () => (await import('../../tools/lazy-modules/kubectl.ts')).KUBECTL),
+  createLoader(
+    LAZY_VALIDATION,
+    async () => (await import('../../cluster/lazy-modules/validation.ts')).VALIDATION_BY_KIND,
+  ),
+  createLoader(
+    LAZY_APISERVER,
+    async () => (await import('../../cluster/lazy-modules/apiserver.ts')).APISERVER,
+  ),
+  createLoader(
+    LAZY_CONTROLLERS,
+    async () => (await import('../../cluster/lazy-modules/controllers.ts')).CONTROLLERS,
+  ),
+  createLoader(LAZY_PROGRAMS, async () => (await import('../../tools/lazy-modules/programs.ts')).PROGRAMS),
+  createLoader(LAZY_NODE, async () => ({
+    ...(await import('../../cluster/lazy-modules/node.ts')).NODE,
+    getInstalledFiles,
+  })),
   createLoader(LAZY_TOOLS, async () => (await import('../../tools/programs/tools.ts')).TOOLS),
   createLoader(LAZY_HELM, async () => (await import('../../tools/helm/index.ts')).helm),
   createLoader(LAZY_JQ, async () => (await import('../../tools/jq/compile.ts')).compileJq()),

@@ -13,8 +13,8 @@ import { chooseIncident } from '../../features/practice/shared/choose-incident.t
 import type { FolderFiles } from '../../session/protocol/calls.ts'
 import type { IncidentCatalog, IncidentVariations } from '../../session/protocol/incident-request.ts'
 import { INCIDENT_LEVELS } from '../../session/protocol/incident-request.ts'
-import { hasChanged, sampleRows, sampleRowsWithChanged } from '../../session/testing/sample.ts'
 import { shareInSuite } from '../../session/testing/share-in-suite.ts'
+import { hasChanged, sampleRows, sampleRowsWithChanged } from '../../simulator/testing/sample.ts'
 import { findExercises, readFolder } from './exercise-folders.ts'
 import { FAST_SETTINGS, IncidentPage } from './testing/incident-page.ts'
 

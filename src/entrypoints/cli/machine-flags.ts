@@ -1,7 +1,7 @@
 // The flags for a cluster's zones, the size of its nodes and its profile.
 
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import { machineOptions } from '../../session/input/machine-options.ts'
-import type { MachineOptions } from '../../session/protocol/machines.ts'
 import { UsageError } from './command.ts'
 
 export const MACHINE_FLAGS = {

@@ -20,7 +20,7 @@ import type { ExperimentRunView } from '../../session/protocol/experiment-view.t
 import type { LessonView } from '../../session/protocol/views.ts'
 import { valuesToSetting } from '../../session/scenarios/experiment/experiment-parameters.ts'
 import { parseScenarioFile } from '../../session/scenarios/scenario-file.ts'
-import { isFullRun } from '../../session/testing/sample.ts'
+import { isFullRun } from '../../simulator/testing/sample.ts'
 import type { Activity } from '../../ui/course/learning-path/activity.ts'
 import {
   findActivityAfter,

@@ -12,7 +12,6 @@ import { readExercise } from '../../features/practice/model/format/read-exercise
 import { buildIntroCommands, buildPageCommands } from '../../features/practice/model/setup-commands.ts'
 import type { Branch } from '../../session/history/branch.ts'
 import { CommandError } from '../../session/input/command-error.ts'
-import { sampleRows } from '../../session/testing/sample.ts'
 import { shareInSuite } from '../../session/testing/share-in-suite.ts'
 import {
   advance,
@@ -22,6 +21,7 @@ import {
   typeLine,
 } from '../../session/testing/walkthrough-checker/drive-branch.ts'
 import { createWalkthroughChecker } from '../../session/testing/walkthrough-checker/index.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { findScenario, loadScenarios } from '../backend/built-in-scenarios.ts'
 import { findExercises, readFolder } from './exercise-folders.ts'
 import { IncidentPage } from './testing/incident-page.ts'

@@ -2,8 +2,8 @@
 // simulation, and the real control plane with three fake kubelets. A third side, with real nodes, is in
 // `real-nodes/`.
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { KubeObject, Node } from '../../cluster/api/objects.ts'
-import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { RequestCounts } from '../../session/protocol/page-api.ts'
 import type { ClockState } from '../server/clock.ts'
 import type { ApiClient } from './api-client.ts'

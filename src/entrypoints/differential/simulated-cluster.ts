@@ -1,6 +1,6 @@
 // Starts the `vitrine serve` server in this process. Its clock is paused, and only moves to serve requests or
 // through `advance`.
-import type { MachineOptions } from '../../session/protocol/machines.ts'
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import { loadAllCode } from '../backend/lazy-code.ts'
 import { startServer } from '../server/server.ts'
 import { ApiClient } from './api-client.ts'

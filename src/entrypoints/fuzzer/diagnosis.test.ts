@@ -1,7 +1,7 @@
 // Checks the guarantees of the root-cause diagnosis on random histories: one history in `npm test`, and ten
 // in `npm run test:full`.
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { diagnoseHistory } from './testing/diagnosed-history.ts'
 
 const SEEDS = Array.from({ length: 10 }, (_, index) => index + 1)

@@ -3,8 +3,8 @@
 import { OUT_OF_SERVICE_TAINT } from '../../cluster/api/volumes/disks.ts'
 import { getNodeZone } from '../../cluster/api/zones.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
+import type { Random } from '../../simulator/random-choices.ts'
 import { buildFileAction, chooseImage } from './manifests.ts'
-import type { Random } from './random.ts'
 import type { Step, TestCaseAction, Topology } from './test-case.ts'
 
 /** Nodes keep their default size so that heavy workloads can still fill them. */

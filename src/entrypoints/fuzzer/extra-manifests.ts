@@ -2,7 +2,7 @@
 // are not ordinary workloads.
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
 import { derivePublicKey, encodeCertificateRequest } from '../../linux/encodings/x509.ts'
-import type { Random } from './random.ts'
+import type { Random } from '../../simulator/random-choices.ts'
 
 export function buildCronJob(random: Random, name: string): object {
   const containers = [

@@ -13,9 +13,9 @@ import type {
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import { createWorld } from '../../session/world.ts'
 import { processId } from '../../simulator/delivery.ts'
+import type { Random } from '../../simulator/random-choices.ts'
 import { Simulator } from '../../simulator/simulator.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
-import type { Random } from './random.ts'
 import type { TestCaseAction, Topology } from './test-case.ts'
 import { POD_NAMES } from './workload.ts'
 

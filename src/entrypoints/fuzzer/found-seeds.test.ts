@@ -2,7 +2,7 @@
 // different test case when the generator changes. `npm run test:full` runs all seeds, and `npm test -- --all`
 // runs a sample.
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { findViolation } from './testing/find-violation.ts'
 
 const regressionSeeds = [

@@ -2,6 +2,7 @@
 // At the end, all faults heal and the cluster is given time to converge.
 
 import { seconds } from '../../simulator/micros.ts'
+import { Random } from '../../simulator/random-choices.ts'
 import { generateDiskSteps, toCloudTopology, widenToZone } from './disk-steps.ts'
 import {
   buildInventory,
@@ -12,7 +13,6 @@ import {
 } from './fault-choice.ts'
 import { WORKLOAD_FEATURES } from './manifests.ts'
 import type { Profile } from './profiles.ts'
-import { Random } from './random.ts'
 import type { Step, TestCase, Topology } from './test-case.ts'
 import { collectRecoveries, computeHealTime } from './test-case.ts'
 import { createGeneratorState, generateAction, getActionWeights, listActionNames } from './workload.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { runScenario } from '../../session/headless.ts'
 import { log } from '../../session/readers/log/index.ts'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import { generateTestCase, MIN_DURATION_MICROS } from './generate.ts'
 import { profiles } from './profiles.ts'

@@ -2,7 +2,7 @@
 // because Pods that can never run would not test convergence. With the `heavy` feature, they may fit only
 // after a final scale-down.
 import { stringify } from 'yaml'
-import type { Random } from './random.ts'
+import type { Random } from '../../simulator/random-choices.ts'
 import type { TestCaseAction } from './test-case.ts'
 
 export type WorkloadFeature =

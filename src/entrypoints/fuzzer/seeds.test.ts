@@ -2,7 +2,7 @@
 // `npm test -- --all`. Regression seeds are in `found-seeds.test.ts` so that the two files can run in
 // parallel. Use `npm run vitrine -- fuzz` for a campaign of any size.
 import { describe, expect, test } from 'vitest'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { findViolation } from './testing/find-violation.ts'
 
 describe('all checks pass', () => {

@@ -2,7 +2,7 @@
 // times instead of waits, so a step can be removed without shifting later ones.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
-import type { MachineOptions } from '../../session/protocol/machines.ts'
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'

@@ -1,6 +1,8 @@
 // Generates the kubectl actions of a test case. They reuse a small set of names, so the same
 // objects are created, updated, deleted and recreated while faults are active. An action's `recovery` runs at
 // the end, so that the cluster can converge.
+
+import type { Random } from '../../simulator/random-choices.ts'
 import {
   buildAggregatedViewRole,
   buildCrd,
@@ -23,7 +25,6 @@ import {
   chooseImage,
   omitFeature,
 } from './manifests.ts'
-import type { Random } from './random.ts'
 import type { TestCaseAction, Topology } from './test-case.ts'
 
 /** The generator's state: the test case's settings, and the names of the objects created so far. */

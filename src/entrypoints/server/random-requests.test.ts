@@ -1,7 +1,7 @@
 // The server and its cluster survive random requests. `npm run test:full` sends ten thousand.
 import { connect } from 'node:net'
 import { expect, test } from 'vitest'
-import { isFullRun } from '../../session/testing/sample.ts'
+import { isFullRun } from '../../simulator/testing/sample.ts'
 import { startServer } from './server.ts'
 import { getJson } from './testing/client.ts'
 import { RandomRequests } from './testing/random-requests.ts'

@@ -2,11 +2,11 @@
 // object names may contain placeholders: `$pod(web-)` is the first Pod with that name prefix, and
 // `$nodeOf(web-)` is its node.
 
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { RehearsalSummary } from '../../features/rehearsals/shared/summary.ts'
 import type { RehearsalKind } from '../../features/rehearsals/shared/terms.ts'
 import type { WalkthroughReport, WriteRecord } from '../../session/protocol/command-walkthrough.ts'
 import type { LogEntry } from '../../session/protocol/log-view.ts'
-import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { ClusterState, RequestCounts } from '../../session/protocol/page-api.ts'
 import type { Problem } from '../../session/protocol/problem-view.ts'
 import type { Fault } from './faults.ts'

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest'
 import { LabUser, runRandomSession } from '../../features/authoring/model/testing/lab-user.ts'
 import shop from '../../features/lab/ui/user-files/shop.yaml?raw'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import type { Cluster, ClusterOptions } from './cluster.ts'
 import { startInProcessCluster } from './testing/in-process-cluster.ts'
 

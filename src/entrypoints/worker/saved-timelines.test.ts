@@ -6,7 +6,7 @@ import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { WITHDRAWN } from '../../session/protocol/calls.ts'
 import { digestBefore } from '../../session/share-links/write-link.ts'
 import { createSeededRandom } from '../../session/shared/seeded-random.ts'
-import { sampleRows } from '../../session/testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { ALL_MODULES, loadModules } from '../backend/load-modules.ts'
 import { GatedBackend } from './testing/gated-backend.ts'
 

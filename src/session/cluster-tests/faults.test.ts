@@ -3,9 +3,9 @@
 // in time after the fault is healed.
 import { expect, test } from 'vitest'
 import { faults } from '../../cluster/faults/index.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import type { ClusterHarness, EtcdMemberCount } from '../testing/cluster-harness.ts'
 import { findRunningPodName, startCluster } from '../testing/cluster-harness.ts'
-import { sampleRows } from '../testing/sample.ts'
 
 interface FaultCase {
   readonly fault: string

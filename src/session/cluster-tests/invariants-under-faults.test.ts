@@ -1,11 +1,11 @@
 // Kills a component at many points of the pod-creation scenario and runs all invariant checks.
 import { describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../entrypoints/backend/built-in-scenarios.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { isMessage } from '../../simulator/trace.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import { getCachedRun } from '../testing/cached-runs.ts'
 import { findViolations, runFor } from '../testing/find-violations.ts'
-import { sampleRows } from '../testing/sample.ts'
 
 await loadScenarios()
 

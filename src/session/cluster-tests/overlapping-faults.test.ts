@@ -1,9 +1,9 @@
 // Tests pairs of simultaneous faults: healing either one leaves the other in effect, and healing both
 // restores the cluster.
 import { expect, test } from 'vitest'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import type { ClusterHarness } from '../testing/cluster-harness.ts'
 import { findRunningPodName, startCluster } from '../testing/cluster-harness.ts'
-import { sampleRows } from '../testing/sample.ts'
 
 interface FaultCase {
   readonly fault: string

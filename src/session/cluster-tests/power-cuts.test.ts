@@ -6,9 +6,9 @@ import { findScenario, loadScenarios } from '../../entrypoints/backend/built-in-
 import { lazyCode } from '../../entrypoints/backend/lazy-code.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { Session } from '../session.ts'
 import { findContradictions } from '../testing/contradictions.ts'
-import { sampleRows } from '../testing/sample.ts'
 import { createWorld } from '../world.ts'
 
 await loadScenarios()

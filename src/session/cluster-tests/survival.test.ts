@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest'
 import { findScenario, loadScenarios } from '../../entrypoints/backend/built-in-scenarios.ts'
 import { lazyCode } from '../../entrypoints/backend/lazy-code.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { isMessage } from '../../simulator/trace.ts'
 import type { Branch } from '../history/branch.ts'
 import type { PodView } from '../projections/diagram-state.ts'
 import type { DiagramTables } from '../projections/diagram-tables.ts'
 import { Session } from '../session.ts'
-import { sampleRows } from '../testing/sample.ts'
 import { createWorld } from '../world.ts'
 
 await loadScenarios()

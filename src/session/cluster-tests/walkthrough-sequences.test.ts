@@ -1,7 +1,7 @@
 // Checks the walkthroughs of overlapping commands and faults against the trace, and that the checker detects errors.
 
 import { describe, expect, test } from 'vitest'
-import { sampleRows } from '../testing/sample.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { shareInSuite } from '../testing/share-in-suite.ts'
 import { advance, SETTLE_SECONDS, typeLine } from '../testing/walkthrough-checker/drive-branch.ts'
 import type { Evidence } from '../testing/walkthrough-checker/evidence.ts'

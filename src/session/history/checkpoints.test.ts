@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { getScaleLimits } from '../scale.ts'
 import { emptyCheckpoint } from '../testing/empty-checkpoint.ts'
-import { sampleRows } from '../testing/sample.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import { Recording } from './recording.ts'
 import { TEACHING_START } from './teaching-time.ts'

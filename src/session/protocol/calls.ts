@@ -1,6 +1,7 @@
 // The calls that a page makes to its simulation backend, and their results. All data can be cloned by
 // `postMessage`. `window.vitrine` and the server expose the same calls.
 
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
@@ -21,7 +22,6 @@ import type { IncidentRequest } from './incident-request.ts'
 import type { InsideQuery, InsideView } from './inside-view.ts'
 import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
 import type { LogEntry, LogView } from './log-view.ts'
-import type { MachineOptions } from './machines.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
 import type {
   ClusterState,

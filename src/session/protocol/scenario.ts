@@ -1,8 +1,8 @@
 // The scenario data that is sent to the page, with its texts in the order in which they are shown.
 
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import type { AdviceText, ChallengeText, LessonStepText } from './lesson-view.ts'
-import type { MachineOptions } from './machines.ts'
 
 export interface MilestoneText {
   readonly id: string

@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest'
 import { TestBackend } from '../../entrypoints/backend/testing/test-backend.ts'
+import { isFullRun } from '../../simulator/testing/sample.ts'
 import { LIMITS } from '../input/limits.ts'
 import type { LinkAction } from '../protocol/walkthrough-link.ts'
 import type { Session } from '../session.ts'
-import { isFullRun } from '../testing/sample.ts'
 import { runLinkActions } from './link-actions.ts'
 
 const run = (value: string): LinkAction => ({ type: 'run', value })

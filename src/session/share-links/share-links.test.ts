@@ -6,8 +6,8 @@ import { loadScenarios } from '../../entrypoints/backend/built-in-scenarios.ts'
 import { toCallError } from '../../entrypoints/backend/call-error.ts'
 import { SessionBackend } from '../../entrypoints/backend/session-backend.ts'
 import { lessonNames } from '../../features/lessons/model/testing/lesson-names.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import type { OpenOptions } from '../protocol/calls.ts'
-import { sampleRows } from '../testing/sample.ts'
 
 await loadScenarios()
 

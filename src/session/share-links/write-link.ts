@@ -2,11 +2,11 @@
 // because any code change would invalidate the snapshot. Opening a link replays the commands, and the digest
 // shows whether they produced the same history.
 
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 import type { StampedCommand } from '../commands/commands.ts'
 import type { CONTROL_PLANE_SIZES, EtcdSize } from '../input/limits.ts'
 import { LIMITS } from '../input/limits.ts'
 import type { LessonPosition } from '../protocol/lesson-view.ts'
-import type { MachineOptions } from '../protocol/machines.ts'
 import type { Session } from '../session.ts'
 
 /** The prefix of compressed links; see `compressed-link.ts`. */

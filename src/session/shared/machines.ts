@@ -1,6 +1,6 @@
 // Extracts the machine options from a topology.
 
-import type { MachineOptions } from '../protocol/machines.ts'
+import type { MachineOptions } from '../../cluster/api/machine-options.ts'
 
 /** Omits options that are undefined. */
 export function pickMachineOptions({

@@ -2,7 +2,7 @@
 // template is included from an outer template, so its errors mention both locations.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { isFullRun } from '../../session/testing/sample.ts'
+import { isFullRun } from '../../simulator/testing/sample.ts'
 import { sortManifests } from './chart/manifests.ts'
 import { HelmError } from './errors.ts'
 import { KNOWN_FAILURES } from './testing/known-failures.ts'

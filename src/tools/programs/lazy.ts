@@ -1,6 +1,6 @@
 // Declares the lazy modules `tools` and `helm`. Their programs always appear installed.
 
-import type { InstalledFiles } from '../../cluster/node/lazy.ts'
+import type { InstalledFiles, NodeModule } from '../../cluster/node/lazy.ts'
 import { lazyPrograms } from '../../linux/shell/lazy-programs.ts'
 import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
 import type { NetworkRequest, NetworkResponse } from '../../linux/sockets/requests.ts'
@@ -63,3 +63,7 @@ export function handleWebRequest(
   const headers = { 'content-type': 'text/plain' }
   return { kind: 'answered', status, headers, body, address: '15.197.167.90' }
 }
+
+/** The part of the lazy module `node` that the tools supply. */
+export const getInstalledFiles: NodeModule['getInstalledFiles'] = (code, ...args) =>
+  code.get(LAZY_TOOLS).getInstalledFiles(...args)

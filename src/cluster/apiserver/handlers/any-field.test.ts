@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../../session/testing/sample.ts'
 import type { Json } from '../../../simulator/json.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import type { FieldType } from '../../api/schema/schema.ts'
 import { getStructFields } from '../../api/schema/schema.ts'
 import type { Status } from '../../api/status.ts'

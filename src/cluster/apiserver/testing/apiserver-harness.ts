@@ -1,7 +1,6 @@
 // A test harness that runs one apiserver in a simulator, with fake etcd members and clients that record every
 // response.
 
-import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import type { Network } from '../../../simulator/fault-primitives.ts'
 import type { Micros } from '../../../simulator/micros.ts'
 import { micros, seconds } from '../../../simulator/micros.ts'
@@ -13,6 +12,7 @@ import type { TraceEvent } from '../../../simulator/trace.ts'
 import type { HttpMethod, HttpRequest, HttpResponse, WatchEvent } from '../../api/http.ts'
 import type { ApiMessage, RequestMessage } from '../../api/messages.ts'
 import type { KubeObject } from '../../api/objects.ts'
+import { lazyCode } from '../../testing/lazy-code.ts'
 import { apiserver } from '../server.ts'
 import type { ServerState } from '../server-state.ts'
 import type { FakeEtcdCommand } from './fake-etcd.ts'

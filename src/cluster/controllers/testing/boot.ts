@@ -1,6 +1,5 @@
 // A simulator with a fake apiserver and the controller-manager, for testing individual controllers.
 
-import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { Micros } from '../../../simulator/micros.ts'
 import { seconds } from '../../../simulator/micros.ts'
@@ -14,6 +13,7 @@ import type { ResourceRef } from '../../api/resources.ts'
 import type { FakeApiserverState, FakeCommand } from '../../client/testing/fake-apiserver.ts'
 import { breakWatches, fakeApiserver } from '../../client/testing/fake-apiserver.ts'
 import { createClusterNetwork } from '../../network/network.ts'
+import { lazyCode } from '../../testing/lazy-code.ts'
 import { createDefaultControllerManager } from '../index.ts'
 
 const APISERVER = processId('kube-apiserver-1')

@@ -1,7 +1,6 @@
 // A control plane for controller tests: one etcd member, the apiserver, the controller-manager, and a client
 // that acts as kubectl, the scheduler and the kubelets.
 
-import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { formatMicroTime, formatTime } from '../../../linux/encodings/time.ts'
 import { micros, seconds } from '../../../simulator/micros.ts'
 import type { Message, ProcessDefinition, SimulatorMessage } from '../../../simulator/process.ts'
@@ -16,6 +15,7 @@ import type { ResourceRef } from '../../api/resources.ts'
 import { apiserver } from '../../apiserver/index.ts'
 import { etcdMember } from '../../etcd/member.ts'
 import { createClusterNetwork } from '../../network/network.ts'
+import { lazyCode } from '../../testing/lazy-code.ts'
 import { createDefaultControllerManager } from '../index.ts'
 
 const APISERVER = processId('kube-apiserver-1')

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import type { FaultPrimitive } from '../../../simulator/fault-primitives.ts'
 import { micros, seconds } from '../../../simulator/micros.ts'
 import type { Message, ProcessDefinition } from '../../../simulator/process.ts'
@@ -7,6 +6,7 @@ import { hostName, processId } from '../../../simulator/process.ts'
 import { Simulator } from '../../../simulator/simulator.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import { createClusterNetwork } from '../../network/network.ts'
+import { lazyCode } from '../../testing/lazy-code.ts'
 import { cni } from '../cni/index.ts'
 import type {
   CriCall,

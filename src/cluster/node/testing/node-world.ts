@@ -1,7 +1,6 @@
 // A test cluster with one node, an apiserver and a fake etcd. The node's components aren't mocked, but there
 // is no scheduler or controller manager, so tests bind Pods and set the Pod CIDR themselves.
 
-import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { micros, seconds } from '../../../simulator/micros.ts'
 import type { Message, ProcessDefinition } from '../../../simulator/process.ts'
 import { hostName, processId } from '../../../simulator/process.ts'
@@ -16,6 +15,7 @@ import type { Event, KubeList, Node, Pod } from '../../api/objects.ts'
 import { apiserver } from '../../apiserver/index.ts'
 import { fakeEtcd } from '../../apiserver/testing/fake-etcd.ts'
 import { createClusterNetwork } from '../../network/network.ts'
+import { lazyCode } from '../../testing/lazy-code.ts'
 import { cni } from '../cni/index.ts'
 import type { KubeletState } from '../kubelet/index.ts'
 import { kubelet } from '../kubelet/index.ts'

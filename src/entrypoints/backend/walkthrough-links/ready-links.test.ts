@@ -1,7 +1,7 @@
 // The search's ready walkthroughs must work on the start page's cluster.
 
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { FLOWS } from '../../../ui/course/topics/flows.ts'
 import { TestBackend } from '../testing/test-backend.ts'
 

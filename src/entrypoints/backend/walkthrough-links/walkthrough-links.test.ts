@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LinkAction, WalkthroughLink } from '../../../session/protocol/walkthrough-link.ts'
 import type { WalkthroughView } from '../../../session/protocol/walkthrough-view.ts'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { TestBackend } from '../testing/test-backend.ts'
 
 const run = (value: string): LinkAction => ({ type: 'run', value })

@@ -1,7 +1,7 @@
 // Simulates the workflows (scripted test cases) and compares them with recordings of two runs on real nodes
 // (1.34). These tests need neither root nor external programs.
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { readNodeLibraries } from '../workflows/workflow.ts'
 import { formatDifference, isKnownDifference } from './compare.ts'
 import { readRecording } from './recording.ts'

@@ -1,7 +1,7 @@
 // Simulates workflows (scripted test cases) and compares them with their recorded outcomes on a real control
 // plane (1.34). Run `npm run test:differential` to see which fields differ.
 import { beforeAll, expect, test } from 'vitest'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { withSimulatedSide } from '../sides.ts'
 import { buildOutcome } from './outcome.ts'
 import { compactOutcome, readRecording } from './recording.ts'

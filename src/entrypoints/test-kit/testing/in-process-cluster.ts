@@ -1,7 +1,7 @@
 // Runs the test kit against an in-process server, so that tests don't need to build the CLI.
 
 import { expect, onTestFinished } from 'vitest'
-import type { MachineOptions } from '../../../session/protocol/machines.ts'
+import type { MachineOptions } from '../../../cluster/api/machine-options.ts'
 import { startServer } from '../../server/server.ts'
 import type { Cluster, ClusterOptions } from '../cluster.ts'
 import { connect } from '../connect.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { TestBackend } from '../../../entrypoints/backend/testing/test-backend.ts'
 import type { DraftOperation, LessonDraft } from '../../../session/protocol/lesson-draft.ts'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { LabUser, runRandomSession, summarizeWorkloads } from './testing/lab-user.ts'
 
 const operationsOf = ({ steps }: LessonDraft): readonly (readonly DraftOperation[] | undefined)[] =>

@@ -15,7 +15,7 @@ import type { ExperimentRunView, ParameterSetting } from '../../../session/proto
 import { valuesToSetting } from '../../../session/scenarios/experiment/experiment-parameters.ts'
 import { serializeRunScenario } from '../../../session/scenarios/experiment/run-file.ts'
 import { parseScenario, parseScenarioFile } from '../../../session/scenarios/scenario-file.ts'
-import { isFullRun, sampleRows } from '../../../session/testing/sample.ts'
+import { isFullRun, sampleRows } from '../../../simulator/testing/sample.ts'
 import { describeExperiment } from '../../experiments/model/describe-experiment.ts'
 import { allSettings } from '../../experiments/shared/settings.ts'
 import { recomputeMeasures } from './testing/reference-measures.ts'

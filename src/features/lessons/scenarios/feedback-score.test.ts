@@ -6,7 +6,7 @@ import { findScenario, loadScenarios } from '../../../entrypoints/backend/built-
 import { loadAllCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { withKubectlPrefix } from '../../../session/commands/kubectl-prefix.ts'
 import { resolvePlaceholders } from '../../../session/scenarios/placeholders.ts'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { findLatestLineHint } from '../../lab/model/hints/line-hint.ts'
 import { describeInputError, explainGoal } from '../model/feedback/index.ts'
 import { buildLessonSteps, handsOnStepOf } from '../model/lesson-steps.ts'

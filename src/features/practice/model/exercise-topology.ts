@@ -1,6 +1,6 @@
 // Derives the cluster topology from an exercise.
 
-import type { ScenarioTopology } from '../../../session/cluster-profiles.ts'
+import type { ScenarioTopology } from '../../../cluster/profiles.ts'
 import type { Exercise } from './format/exercise.ts'
 
 /**

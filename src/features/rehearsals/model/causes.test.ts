@@ -3,7 +3,7 @@
 // findings.
 import { describe, expect, test } from 'vitest'
 import { scenarioNames } from '../../../entrypoints/backend/built-in-scenarios.ts'
-import { sampleRows } from '../../../session/testing/sample.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { CAUSES } from '../shared/terms.ts'
 import { FINDING_TEXTS } from '../shared/texts/findings.ts'
 import { RESILIENT_APPLICATION, service, WEAKNESSES } from './testing/applications.ts'

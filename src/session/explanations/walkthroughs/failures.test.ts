@@ -1,9 +1,9 @@
 // Tests the steps, results, pacing and navigation of the walkthroughs that a power switch starts.
 
 import { describe, expect, test } from 'vitest'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 import type { WalkthroughView } from '../../protocol/walkthrough-view.ts'
-import { sampleRows } from '../../testing/sample.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 
 const NUMBERS = '4 5 6 7 8 9 10 11 12 13 13.1 13.2 13.3'

@@ -3,9 +3,9 @@
 // the tables.
 
 import { describe, expect, test } from 'vitest'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { ROUNDS } from '../../protocol/creation-steps.ts'
 import { createSeededRandom } from '../../shared/seeded-random.ts'
-import { sampleRows } from '../../testing/sample.ts'
 import { listStored } from './testing/claims.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 

@@ -4,12 +4,12 @@
 
 import { expect, test } from 'vitest'
 import type { PacketTraversal } from '../../../cluster/network/datapath/hops.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 import type { Evidence } from '../../protocol/packet-evidence.ts'
 import { createSeededRandom } from '../../shared/seeded-random.ts'
 import type { NetworkLab } from '../../testing/network-lab.ts'
 import { openNetworkLab } from '../../testing/network-lab.ts'
-import { sampleRows } from '../../testing/sample.ts'
 import { buildHopEvidence } from './evidence.ts'
 import type { ListObjects } from './object-evidence.ts'
 

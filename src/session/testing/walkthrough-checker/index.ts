@@ -1,11 +1,10 @@
 // Checks the walkthrough of every command on a branch. Only this file of the checker calls the code under test.
 
 import { afterAll, expect } from 'vitest'
+import { isFullRun } from '../../../simulator/testing/sample.ts'
 import { deriveWalkthrough, reportWalkthrough } from '../../explanations/walkthroughs/commands/index.ts'
 import type { Branch } from '../../history/branch.ts'
 import type { WalkthroughReport } from '../../protocol/command-walkthrough.ts'
-
-import { isFullRun } from '../sample.ts'
 import { checkOutcome } from './check-outcome.ts'
 import { checkRows, isFallback } from './check-rows.ts'
 import { checkWrites } from './check-writes.ts'

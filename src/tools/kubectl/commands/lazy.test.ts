@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { KUBECTL } from '../../../entrypoints/backend/modules/kubectl.ts'
 import { LazyCode } from '../../../simulator/lazy-code.ts'
+import { KUBECTL } from '../../lazy-modules/kubectl.ts'
 import { COMMANDS } from './index.ts'
 import { COMMAND_NAMES, commandsFor, isEagerCommand, LAZY_KUBECTL } from './lazy.ts'
 

@@ -2,9 +2,9 @@
 // `file`), the cluster's size, a position, and display options. The fragment can contain a shared session, a
 // student's result or saved progress. Invalid values are reported and ignored, so the page still works.
 
+import type { MachineOptions } from '../../../cluster/api/machine-options.ts'
 import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import { INCIDENT_LEVELS } from '../../../session/protocol/incident-request.ts'
-import type { MachineOptions } from '../../../session/protocol/machines.ts'
 import type { Position } from '../../../session/protocol/page-api.ts'
 import { LINK_ACTION_TYPES, START_SCENARIO } from '../../../session/protocol/walkthrough-link.ts'
 import type { Language } from '../../../simulator/localized-text.ts'

@@ -1,12 +1,12 @@
 // Fixtures for the kind tests. Builds objects as they are after decoding and defaulting.
 
-import { VALIDATION_BY_KIND } from '../../../../entrypoints/backend/modules/validation.ts'
 import type { Json } from '../../../../simulator/json.ts'
 import { LazyCode } from '../../../../simulator/lazy-code.ts'
 import type { KubeObject } from '../../../api/objects.ts'
 import { asApiObject } from '../../../api/objects.ts'
 import { decode } from '../../../api/schema/decode.ts'
 import { formatFieldError } from '../../../api/schema/field-errors.ts'
+import { VALIDATION_BY_KIND } from '../../../lazy-modules/validation.ts'
 import { getValidation, LAZY_VALIDATION } from '../../lazy.ts'
 import type { KindDefinition } from '../../strategy/kind-definition.ts'
 import { KINDS } from '../index.ts'

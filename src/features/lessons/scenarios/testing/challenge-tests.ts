@@ -2,7 +2,7 @@
 // provides the solutions and other attempts.
 
 import { expect, test } from 'vitest'
-import { sampleRowsWithChanged } from '../../../../session/testing/sample.ts'
+import { sampleRowsWithChanged } from '../../../../simulator/testing/sample.ts'
 import { ATTEMPT_TIMEOUT_MICROS, attemptChallenge, waitForVerdict } from '../../model/testing/attempt.ts'
 import { lessonNames, lessonPath } from '../../model/testing/lesson-names.ts'
 import type { LessonUnderTest } from './lesson-run.ts'

@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { createSeededRandom } from '../../../../session/shared/seeded-random.ts'
-import { isFullRun } from '../../../../session/testing/sample.ts'
+import { isFullRun } from '../../../../simulator/testing/sample.ts'
 import { explainGoal } from '../../model/feedback/goal-feedback.ts'
 import { buildLessonSteps, handsOnStepOf } from '../../model/lesson-steps.ts'
 import { attemptHandsOnStep, goToHandsOnStep, solveHandsOnStep } from '../../model/testing/hands-on-steps.ts'

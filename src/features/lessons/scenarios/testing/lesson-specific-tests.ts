@@ -3,8 +3,8 @@
 // succeeded nor failed yet.
 
 import { expect, test } from 'vitest'
-import { sampleRows } from '../../../../session/testing/sample.ts'
 import { LANGUAGES } from '../../../../simulator/localized-text.ts'
+import { sampleRows } from '../../../../simulator/testing/sample.ts'
 import { buildLessonSteps, handsOnStepOf } from '../../model/lesson-steps.ts'
 import { attemptChallenge } from '../../model/testing/attempt.ts'
 import { goToHandsOnStep } from '../../model/testing/hands-on-steps.ts'

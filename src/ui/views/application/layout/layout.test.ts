@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { TestBackend } from '../../../../entrypoints/backend/testing/test-backend.ts'
 import { randomApplication } from '../../../../session/testing/random-application.ts'
-import { sampleRows } from '../../../../session/testing/sample.ts'
+import { sampleRows } from '../../../../simulator/testing/sample.ts'
 import { bottom, right } from '../../../drawing/shapes/geometry.ts'
 import type { View } from '../../../store/view.ts'
 import { createScene, readLatestView } from '../testing/scenes.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest'
 import { LIMITS } from '../../../../../session/input/limits.ts'
 import type { Block, Inline } from '../../../../../session/protocol/markdown-document.ts'
-import { sampleRows } from '../../../../../session/testing/sample.ts'
+import { sampleRows } from '../../../../../simulator/testing/sample.ts'
 import { preprocessMarkdown } from './preprocess.ts'
 import { readMarkdown } from './read-markdown.ts'
 

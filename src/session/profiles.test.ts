@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import type { ClusterProfile } from '../cluster/api/profile.ts'
 import { DEFAULT_PROFILE } from '../cluster/api/profile.ts'
+import { PRACTICE_PROFILE } from '../cluster/profiles.ts'
 import { Terminal } from '../tools/terminal/testing/terminal.ts'
-import { PRACTICE_PROFILE } from './cluster-profiles.ts'
 
 function observeBehavior(profile: ClusterProfile, node: string) {
   const terminal = new Terminal(1, { kubeadm: true, stacked: true }, profile)

@@ -1,6 +1,6 @@
-// The random number generator for the fuzzer's test cases. It is independent of the simulated cluster's
+// The random number generator for generated test cases, such as the fuzzer's. It is independent of the simulated cluster's
 // random numbers.
-import { advanceStream, hashString, streamValue } from '../../simulator/random.ts'
+import { advanceStream, hashString, streamValue } from './random.ts'
 
 export class Random {
   private stream: number

@@ -1,12 +1,12 @@
 // The cluster profiles that a scenario's topology can select: the default cluster, a managed cloud cluster,
 // and "practice" clusters, which imitate the online training platforms that exercises are written for.
 
-import { canonicalizeQuantity } from '../cluster/api/formats/quantity.ts'
-import { INSTANCE_TYPE_LABEL } from '../cluster/api/labels.ts'
-import type { ClusterProfile } from '../cluster/api/profile.ts'
-import { DEFAULT_PROFILE } from '../cluster/api/profile.ts'
-import type { Topology } from '../cluster/build-cluster.ts'
-import type { MachineOptions } from './protocol/machines.ts'
+import { canonicalizeQuantity } from './api/formats/quantity.ts'
+import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
+import type { MachineOptions } from './api/machine-options.ts'
+import type { ClusterProfile } from './api/profile.ts'
+import { DEFAULT_PROFILE } from './api/profile.ts'
+import type { Topology } from './build-cluster.ts'
 
 export interface ScenarioTopology extends Topology, MachineOptions {
   /**

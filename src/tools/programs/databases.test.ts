@@ -1,6 +1,6 @@
 // Tests the simulated databases with their command-line clients, from the same Pod and from another one.
 import { beforeAll, describe, expect, test } from 'vitest'
-import { Terminal } from '../../../tools/terminal/testing/terminal.ts'
+import { Terminal } from '../terminal/testing/terminal.ts'
 
 const terminal = new Terminal(2)
 const run = (line: string): string => {

@@ -1,7 +1,7 @@
 // Tests the user that a container runs as and the ownership of its files: runAsUser, runAsGroup, fsGroup and
 // runAsNonRoot.
 import { beforeAll, describe, expect, test } from 'vitest'
-import { Terminal } from '../../tools/terminal/testing/terminal.ts'
+import { Terminal } from './testing/terminal.ts'
 
 const terminal = new Terminal(1)
 const run = (line: string): string => {
