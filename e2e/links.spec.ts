@@ -102,6 +102,8 @@ test('the lab restores its cluster on return, and opens a link pasted into the s
   await page.goBack()
   await waitUntilReady()
   await expect.poll(countPods).toBe(before + 2)
+  await page.goForward()
+  await expect(page.getByRole('link', { name: texts.course.uses.lab.title })).toBeVisible()
 })
 
 test('a shared link includes a custom scenario file', async ({ open, browser }) => {
