@@ -108,7 +108,9 @@ const RESTART_SECONDS = 30
 export async function startSimulatedRestoreSide(seed: number): Promise<RestoreSide> {
   await loadAllCode()
   const topology = { nodes: 1, etcd: 1, kubeadm: true, stacked: true }
-  const cluster = new Cluster(openCluster(parseScenario(JSON.stringify({ name: 'restore', title: 'Restore', seed, topology }))))
+  const cluster = new Cluster(
+    openCluster(parseScenario(JSON.stringify({ name: 'restore', title: 'Restore', seed, topology }))),
+  )
   const side = createApiSide(cluster)
   async function run(line: string): Promise<void> {
     startOn(cluster, 'control-plane-1', line)

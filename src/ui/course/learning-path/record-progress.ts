@@ -1,8 +1,8 @@
 // Records the learner's progress as the session changes. A stop is a lesson, exercise or incident on the
 // learning path.
 
-import { useMode } from '../../store/mode.ts'
 import { create } from 'zustand'
+import { useMode } from '../../store/mode.ts'
 import { getRoute, isPracticeRoute } from '../../store/route.ts'
 import { useView } from '../../store/view.ts'
 import { findStopOfRoute } from './current-stop.ts'
