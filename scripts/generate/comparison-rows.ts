@@ -91,7 +91,7 @@ const ROWS: readonly Row[] = [
     'node-failures',
     'observations',
     'Timing, Events, Pod statuses, endpoints and kubectl’s errors when one of three workers loses power, reboots, is partitioned or cordoned, its kubelet stops, or its runtime stops or hangs',
-    '3 个工作节点中的 1 个断电、重启、网络分区、被封锁、kubelet 停止，或容器运行时停止、挂起时的耗时、事件、Pod 状态、端点和 kubectl 报错',
+    '3 个工作节点中的 1 个断电、重启、网络分区、禁止调度、kubelet 停止，或容器运行时停止、挂起时的耗时、事件、Pod 状态、端点和 kubectl 报错',
   ),
   matchRateRow(
     'nodes',

@@ -22,4 +22,4 @@ for _ in $(seq 10); do
   fi
   sleep 3
 done
-echo "etcd has the blog again, which is what an exam checks. But a site doesn't respond yet: unless you restored with --bump-revision and --mark-compacted, restart kube-apiserver and then the other components to clear their caches."
+echo "The blog's objects are restored, which is what an exam checks, but the blog or the shop isn't responding yet. If you restored without --bump-revision and --mark-compacted, restart kube-apiserver and then the other components to clear their caches."

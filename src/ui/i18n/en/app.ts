@@ -67,11 +67,11 @@ export const app = {
     'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If a command is waiting, Ctrl+C cancels it.',
   budgetPaused: {
     millis: () =>
-      'The simulation is paused, because it has kept your computer busy for too long. The link or file that you opened may contain an endless loop.',
+      'The simulation is paused because it has used too much CPU time. The link or file that you opened may contain an endless loop.',
     bytes: (limit: number) =>
-      `The simulation is paused, because it has stored over ${limit / 2 ** 20} MiB of data. Continuing may crash this tab.`,
+      `The simulation is paused because it has stored over ${limit / 2 ** 20} MiB of data. Continuing may crash this tab.`,
     pods: (limit: number) =>
-      `The simulation is paused, because the cluster is about to exceed ${limit} Pods. Continuing may slow down this tab.`,
+      `The simulation is paused because the cluster is about to exceed ${limit} Pods. Continuing may slow down this tab.`,
   },
   budgetContinue: 'Continue anyway',
   budgetLeave: 'Leave',

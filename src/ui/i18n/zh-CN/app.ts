@@ -65,9 +65,9 @@ export const app: Texts<typeof english> = {
   copyFailed: '浏览器已禁止访问剪贴板，请手动复制。',
   downloadFailed: '部分组件下载失败。请检查网络后重试。如果有命令正在等待，可按 Ctrl+C 取消。',
   budgetPaused: {
-    millis: () => '模拟已暂停：计算时间过长。你打开的链接或文件中可能有死循环。',
-    bytes: (limit) => `模拟已暂停：保存的数据已超过 ${limit / 2 ** 20} MiB，继续运行可能导致页面崩溃。`,
-    pods: (limit) => `模拟已暂停：集群的 Pod 即将超过 ${limit} 个，继续运行可能导致页面卡顿。`,
+    millis: () => '计算时间过长，模拟已暂停。你打开的链接或文件中可能有死循环。',
+    bytes: (limit) => `数据量超过 ${limit / 2 ** 20} MiB，模拟已暂停。继续运行可能导致页面崩溃。`,
+    pods: (limit) => `集群中的 Pod 即将超过 ${limit} 个，模拟已暂停。继续运行可能导致页面卡顿。`,
   },
   budgetContinue: '仍然继续',
   budgetLeave: '离开',

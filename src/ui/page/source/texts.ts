@@ -10,11 +10,12 @@ const en = {
     'custom-exercise': 'Custom exercise',
     'shared-session': 'Shared session',
   },
-  aboutCustom: 'From a link or a file, not from Vitrine’s course. Run its commands only on this page.',
+  aboutCustom:
+    'This content came from a link or a file, not from Vitrine. Run its commands only on this page.',
   aboutShared: 'Its commands came from a link or a file.',
   aboutSharedStop: 'Its commands came from a link or a file, so they don’t count toward your progress.',
   showCommands: 'Show commands',
-  startOwn: 'Start on your own',
+  startOwn: 'Start from scratch',
   commands: 'Replayed commands',
   attachedFiles: (names: string) => `Files: ${names}`,
 }
@@ -27,11 +28,11 @@ const zhCN: Texts<typeof en> = {
     'custom-exercise': '自定义练习',
     'shared-session': '分享的会话',
   },
-  aboutCustom: '内容来自链接或文件，不属于 Vitrine 的课程。其中的命令请只在本页面运行。',
+  aboutCustom: '内容来自链接或文件，不属于 Vitrine 的课程。请勿在本页面之外运行其中的命令。',
   aboutShared: '其中的命令来自链接或文件。',
   aboutSharedStop: '其中的命令来自链接或文件，不计入你的学习进度。',
   showCommands: '查看命令',
-  startOwn: '自己从头开始',
+  startOwn: '从头开始',
   commands: '重放的命令',
   attachedFiles: (names) => `文件：${names}`,
 }

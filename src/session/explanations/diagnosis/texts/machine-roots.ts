@@ -126,7 +126,7 @@ export const MACHINE_ROOTS = {
           'kubelet 和容器运行时由 systemd 管理。其中一个停止后，已有容器照常运行，但新容器无法启动。',
         )
       : text(
-          'In this cluster, the component is a systemd unit. systemd doesn’t restart a unit that was stopped on purpose.',
+          'In this cluster, the component is a systemd unit. systemd doesn’t restart a unit that was stopped manually.',
           '在这个集群中，该组件是 systemd 服务。手动停止的服务不会被 systemd 自动重启。',
         ),
     reveal: `ssh ${host} systemctl status ${unit}`,
@@ -245,11 +245,11 @@ export const MACHINE_ROOTS = {
   'stale-cache': (subject) => ({
     text: text(
       `${subject.en} ${subject.verb('hasn’t', 'haven’t')} restarted since etcd was restored`,
-      `etcd 恢复后，${subject.zh} 还没有重启`,
+      `etcd 从快照恢复后，${subject.zh} 还没有重启`,
     ),
     why: text(
-      'etcd’s revision went back, so a watch that resumes from a later revision misses changes. Restart kube-apiserver and then the other components, or restore with `--bump-revision` and `--mark-compacted`.',
-      'etcd 的修订版本号（revision）回退了，从更大的版本号继续的 watch 会漏掉变更。请先重启 kube-apiserver，再重启其他组件；或在恢复时加上 `--bump-revision` 和 `--mark-compacted`。',
+      'The restore rolled back etcd’s revision, so a watch that resumes from a later revision misses changes. Restart kube-apiserver and then the other components, or restore with `--bump-revision` and `--mark-compacted`.',
+      '恢复后，etcd 的修订版本号（revision）变小了，组件从原来的版本号继续监听就会漏掉变更。请先重启 kube-apiserver，再重启其他组件；或在恢复时加上 `--bump-revision` 和 `--mark-compacted`。',
     ),
     reveal: GET_WARNINGS,
   }),

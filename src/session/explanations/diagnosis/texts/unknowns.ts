@@ -28,7 +28,7 @@ export const UNKNOWNS = {
     ),
     detail: text(
       `The app in ${quoteName(name)} may add the missing labels to its Pods, but it doesn’t run here`,
-      `${name} 的程序可能会给自己的 Pod 加上缺少的标签，而这个程序在这里不运行`,
+      `${quoteName(name)} 的程序可能会给自己的 Pod 加上缺少的标签，而这个程序在这里不运行`,
     ),
     why: text(
       'Some programs elect a leader and label its Pod, so that a Service finds it. Vitrine doesn’t run third-party programs.',

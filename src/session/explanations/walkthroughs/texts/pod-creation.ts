@@ -130,7 +130,7 @@ export const steps: Readonly<Record<StepId, (names: StepNames) => Explanation>> 
             `调度器先过滤节点再打分。${ties} 个节点并列最高分，所以从中随机选择一个。`,
           )
         : text(
-            'It filters the nodes, then scores those that fit. More free CPU and memory scores higher.',
+            'It filters and scores the nodes. More free CPU and memory means a higher score.',
             '调度器先过滤节点再打分。未分配的 CPU 和内存越多，得分越高。',
           ),
   }),

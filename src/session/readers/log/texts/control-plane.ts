@@ -149,8 +149,8 @@ export const CONTROL_PLANE_MESSAGES = {
   'etcd-restored': {
     format: ({ t }) => text(`${t('started', 'starts')} with different data`, '换用另一份数据启动'),
     explanation: text(
-      'etcd was restored from a snapshot, or started empty. Later changes are lost. If the revision went back, components can keep stale caches until they restart.',
-      'etcd 里现在是备份的内容，或者是空的。之后的修改已丢失。如果修订版本号回退了，各组件的缓存在重启前可能一直是旧的。',
+      'etcd was restored from a snapshot, or started empty. Later changes are lost. If the revision was rolled back, components can keep stale caches until they restart.',
+      'etcd 已从快照恢复，或以空数据启动，较新的变更已丢失。如果修订版本号变小了，各组件在重启前可能一直使用过时的缓存。',
     ),
   },
   panicked: {

@@ -197,7 +197,7 @@ function quoteError({ end, errors }: Origin): LocalizedText | null {
   if (!end?.exitCode || errors.length === 0) return null
   const lines = errors.flatMap(({ stderr }) => stderr.split('\n'))
   const message = quoteMessage(lines.find((line) => /^error/i.test(line)) ?? lines[0] ?? '')
-  return text(`The command ended with ${message}`, `命令报错退出：${message}`)
+  return text(`The command failed: ${message}`, `命令报错退出：${message}`)
 }
 
 const CONTAINER_EFFECTS = text(
