@@ -22,7 +22,7 @@ test.each([
   "import './harness.ts'",
   "await import('./harness.ts')",
   'await import(name)',
-  "import { sampled } from '../session/testing/sample.ts'",
+  "import { sampled } from '../simulator/testing/sample.ts'",
   "import { spawn } from 'node:child_process'",
   "import { Worker } from 'node:worker_threads'",
   "import { build as bundle } from 'vite'",
