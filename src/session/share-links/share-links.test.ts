@@ -110,7 +110,11 @@ test('a link includes a custom scenario and its texts', async () => {
   const backend = await open({ scenario: 'file', file })
   pressContinue(backend)
   const reopened = await reopenFromLink(backend)
-  expect(reopened.frame()?.scenario).toEqual(backend.frame()?.scenario)
+  expect(reopened.frame()?.scenario).toEqual({
+    ...backend.frame()?.scenario,
+    isShared: true,
+    sharedCommandCount: 2,
+  })
   expect(reopened.call('state', [])).toEqual(backend.call('state', []))
 })
 

@@ -32,7 +32,7 @@ test.each([1, 3, 5, 7] as const)(
     const failureTolerance = (size - 1) / 2
     for (const target of followers.slice(0, failureTolerance)) session.fault({ fault: 'host-down', target })
     // Until these connections time out, kube-apiserver may send the write to a member without power.
-    advance(12_000)
+    advance(12_500)
     await page.call('kubectl', { line: 'kubectl create configmap first' })
     const afterWrite = readLog()
     expect(afterWrite).toMatchObject({
