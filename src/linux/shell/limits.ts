@@ -16,6 +16,8 @@ const COMMAND_BATCH_SIZE = 50
  * top-level loop can continue in a new task.
  */
 const MAX_COMMANDS = 100_000
+/** The total that one program may read. Programs such as `sort` need many times as much memory as their input. */
+export const MAX_INPUT_LENGTH = 2 * MAX_TEXT_LENGTH
 const CHARACTERS_PER_STEP = 1_000
 
 /**

@@ -7,7 +7,7 @@ import { FileError, joinPath, MAX_TEXT_LENGTH } from '../files/files.ts'
 import { DEVICE_READ_BYTES, isInfiniteDevice, readDevice } from './devices.ts'
 import { tryWriteFile } from './file-steps.ts'
 import type { ProcessBudget } from './limits.ts'
-import { enforceLengthLimit } from './limits.ts'
+import { enforceLengthLimit, LimitExceededError, MAX_INPUT_LENGTH } from './limits.ts'
 import type { Streams } from './streams.ts'
 import { descriptorForPath } from './streams.ts'
 import type { ShellName, System } from './system.ts'
@@ -45,6 +45,7 @@ export class Call {
   /** Output that has been flushed, in order. */
   flushedChunks: readonly OutputChunk[] = []
   private stdoutBuffer = ''
+  private inputLength = 0
   private readonly input: string | null
   /** The contents of other file descriptors, keyed by path (such as `/dev/fd/3`). */
   private readonly descriptorContents: ReadonlyMap<string, string>
@@ -122,6 +123,15 @@ export class Call {
 
   /** Reads a file, or standard input for `-`. If that fails, reports the error and returns null. */
   readFile(rawPath: string): string | null {
+    const text = this.readSource(rawPath)
+    this.inputLength += text?.length ?? 0
+    if (this.inputLength <= MAX_INPUT_LENGTH) return text
+    throw new LimitExceededError(
+      `out of memory: a program can read at most ${MAX_INPUT_LENGTH} characters here`,
+    )
+  }
+
+  private readSource(rawPath: string): string | null {
     if (rawPath === '-' || descriptorForPath(rawPath) === 0) return this.stdin
     const contents = this.descriptorContents.get(rawPath)
     if (contents !== undefined) return contents

@@ -1,6 +1,7 @@
 // The built-in functions of awk.
 
 import { micros } from '../../../../simulator/micros.ts'
+import { countStored } from '../../../../simulator/work-meter.ts'
 import { VIRTUAL_EPOCH_SECONDS } from '../../../encodings/time.ts'
 import { compareBytewise } from '../../../files/files.ts'
 import { enforceLengthLimit } from '../../limits.ts'
@@ -13,6 +14,9 @@ import type { AwkIo } from './io.ts'
 import { compileAwkPattern, splitByPattern, splitIntoFields } from './records.ts'
 import type { Value } from './values.ts'
 import { compareValues, parseInputValue, sprintf, toNumber, toText } from './values.ts'
+
+/** The memory of an array's element, with its key. */
+const BYTES_PER_ELEMENT = 64
 
 export type AwkArray = Map<string, Value>
 
@@ -186,6 +190,7 @@ const FUNCTIONS: Readonly<Record<string, BuiltIn>> = {
       text !== '' && isRegex
         ? splitByPattern(text, compileAwkPattern(fieldSeparator))[0]
         : splitIntoFields(text, fieldSeparator)
+    countStored(parts.length * BYTES_PER_ELEMENT)
     array.clear()
     for (const [i, part] of parts.entries()) array.set(String(i + 1), parseInputValue(part))
     if (separatorsArg !== undefined) {

@@ -20,6 +20,8 @@ interface Decimal {
 class BcError extends Error {}
 
 const MAX_STEPS = 100_000
+/** One operator may work on thousands of digits. */
+const STEPS_PER_TOKEN = 16
 const MAX_DIGITS = 100_000
 const ZERO: Decimal = { digits: 0n, scale: 0 }
 const ONE: Decimal = { digits: 1n, scale: 0 }
@@ -61,6 +63,7 @@ class Calculator {
   }
 
   private next(): string {
+    countSteps(STEPS_PER_TOKEN)
     const previousToken = this.token
     for (;;) {
       const match = TOKEN.exec(this.text)
@@ -101,7 +104,6 @@ class Calculator {
   }
 
   private runStatement(): void {
-    countSteps()
     if (++this.steps > MAX_STEPS) throw new BcError('the calculation takes too long')
     if (this.accept('{')) {
       while (!this.accept('}')) if (!this.accept('\n') && !this.accept(';')) this.runStatement()
