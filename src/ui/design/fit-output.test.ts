@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fitOutput, foldOutput, isTable } from './fit-output.ts'
+import { fitOutput, foldOutput, isTable, matchesHighlight } from './fit-output.ts'
 
 const table = [
   'NAME        READY   STATUS    RESTARTS   AGE   IP           NODE     NOMINATED NODE   READINESS GATES',
@@ -84,4 +84,9 @@ test('a highlighted event can keep the title and header of its table, and the ro
 test('output is not folded if it is short or has no highlighted line', () => {
   expect(foldOutput(['a', 'b', 'c'], ['b'])).toBeNull()
   expect(foldOutput(Array(20).fill('a'), ['b'])).toBeNull()
+})
+
+test('a highlight is searched only in the start of a long line, because a lesson’s pattern may be slow', () => {
+  expect(matchesHighlight(`${'a'.repeat(200)}#`, ['a.*#'])).toBe(true)
+  expect(matchesHighlight(`${'a'.repeat(9_000)}#`, ['a.*#'])).toBe(false)
 })

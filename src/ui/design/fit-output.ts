@@ -14,9 +14,12 @@ export function isTable(output: string): boolean {
   return HEADER_PATTERN.test(header) && !header.trimEnd().endsWith(' MESSAGE')
 }
 
+/** A pattern with a repetition takes quadratic time, and it runs on the main thread. */
+const MAX_MATCHED_LENGTH = 300
+
 /** @param highlightPatterns regular expressions, which the scenario file parser has already validated */
 export const matchesHighlight = (line: string, highlightPatterns: readonly string[]): boolean =>
-  highlightPatterns.some((pattern) => new RegExp(pattern).test(line))
+  highlightPatterns.some((pattern) => new RegExp(pattern).test(line.slice(0, MAX_MATCHED_LENGTH)))
 
 /** Output of up to this many lines is short enough to read in full. */
 const MAX_UNFOLDED_LINES = 6
