@@ -241,6 +241,18 @@ test('jumping to the end does not count as watched, and a correct answer removes
   expect(listReviewItems(browser.progress)).toEqual([])
 })
 
+test('opening a lesson at another step doesn’t move the stored position', () => {
+  const stop = findLessonStop('why-kubernetes')!
+  const browser = new FakeBrowser()
+  browser.open(stop)
+  browser.learner.lesson.goTo(3)
+  browser.refresh()
+  const { lessons } = browser.progress
+  browser.open(stop)
+  browser.refresh()
+  expect(browser.progress.lessons).toEqual(lessons)
+})
+
 test('an experiment saves the learner’s best run', async () => {
   const stop = findLessonStop('rolling-update')!
   const browser = new FakeBrowser()

@@ -61,11 +61,17 @@ function withCompletedChallenge(
  * A lesson counts as watched when the learner reaches the end after playing every step. A finished lesson
  * resumes at its first step.
  */
-function withStep(progress: Progress, { scenario: { name, steps }, lesson }: LessonChange): Progress {
+function withStep(
+  progress: Progress,
+  { scenario: { name, steps }, lesson, previous }: LessonChange,
+): Progress {
   const isEnd = lesson.phase === 'end'
   const stepId = steps[isEnd ? 0 : lesson.step - 1]?.id
   if (stepId === undefined) return progress
   const stored = progress.lessons[name]
+  // A link may open any step, so the stored position changes only when the learner moves on from there.
+  const hasMoved = previous !== null && (previous.step !== lesson.step || isEnd)
+  if (stored !== undefined && !hasMoved) return progress
   const resumeStep = Math.max(1, steps.findIndex(({ id }) => id === stored?.at) + 1)
   const previousPlayedCount = stored?.played ?? resumeStep
   // Only consecutive steps count, so jumping to the end doesn't mark the lesson as watched.
