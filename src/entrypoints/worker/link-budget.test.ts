@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CallArguments, CallName, ExceededLimit } from '../../session/protocol/calls.ts'
 import { WITHDRAWN } from '../../session/protocol/calls.ts'
-import { LinkBudget } from './link-budget.ts'
+import { getLimitsToOpen, LinkBudget } from './link-budget.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 
 const ENDLESS_AWK = `for i in $(seq 5000); do awk 'BEGIN{for(i=0;i<900000;i++)x+=i}'; done`
@@ -19,7 +19,7 @@ class BudgetedBackend {
       this.millis += this.millisPerRead
       return this.millis
     },
-    (exceeded) => {
+    ({ exceeded }) => {
       this.exceeded = exceeded
       if (exceeded !== null) this.onPause()
     },
@@ -53,6 +53,7 @@ test.each([
   ['awk in a loop', ENDLESS_AWK],
   ['a shell loop', 'while true; do :; done'],
   ['sed', `while true; do echo x | sed ':a;ba'; done`],
+  ['one statement of bc', `{ yes '9^9999%7+' | head -30000 | tr -d '\\n'; echo 1; } | bc`],
   ['a container', `kubectl run busy --image=busybox -- sh -c 'while true; do seq 99 | sort; done'; sleep 99`],
 ])('pauses a link that computes without end: %s', async (_name, line) => {
   const backend = new BudgetedBackend()
@@ -63,6 +64,7 @@ test.each([
 test.each([
   ['variables', `${MEGABYTE}; for i in $(seq 999); do declare "v$i=$x$i"; done`],
   ['an array of awk', `awk 'BEGIN{x="x"; for(i=0;i<20;i++)x=x x; for(i=0;i<999;i++)a[i]=x i}'`],
+  ['the fields of awk', `awk 'BEGIN{x="x "; for(i=0;i<16;i++)x=x x; for(i=0;i<999;i++)split(x,a)}'`],
   ['files', `${MEGABYTE}; echo "$x" >f; while true; do sed -i 1d f; echo "$x" >>f; done`],
 ])('pauses a link that stores too much in %s', async (_name, line) => {
   const backend = new BudgetedBackend()
@@ -99,6 +101,18 @@ test('has no limits for a built-in scenario, but has them for its saved session'
   backend.millisPerRead = 0.5
   const restored = backend.call('open', { scenario: 'file', history })
   expect(await backend.untilPause(restored)).toMatchObject({ resource: 'millis' })
+})
+
+test('has limits for a built-in scenario that a link opens at a later time', () => {
+  expect(getLimitsToOpen('open', [{ scenario: 'lab', position: { at: 7.2e9 } }])).not.toBeNull()
+  expect(getLimitsToOpen('open', [{ scenario: 'dns', position: { step: 'x' } }])).toBeNull()
+})
+
+test('a program can’t read the same large file hundreds of times', async () => {
+  const { actions } = await new BudgetedBackend().openLink(
+    `${MEGABYTE}; echo $x >f; wc -c $(yes f | head -900)`,
+  )
+  expect(actions[0]?.output).toContain('out of memory')
 })
 
 test('opens a long but ordinary history, which takes more than the time limit', async () => {

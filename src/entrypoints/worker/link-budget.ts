@@ -3,7 +3,7 @@
 // Steps are weighed by the time that they take, because one step of awk or sed may process megabytes.
 
 import { LIMITS } from '../../session/input/limits.ts'
-import type { CallName, ExceededLimit, OpenOptions } from '../../session/protocol/calls.ts'
+import type { BudgetStatus, CallName, ExceededLimit, OpenOptions } from '../../session/protocol/calls.ts'
 import { SimulatorInvariantError } from '../../simulator/assert.ts'
 import type { WorkObserver } from '../../simulator/work-meter.ts'
 import { workMeter } from '../../simulator/work-meter.ts'
@@ -21,6 +21,8 @@ const MAX_DELIVERY_CREDIT = 3
 /** The share of idle time that refills the budget, which bounds the load of an endless background job. */
 const IDLE_REFILL_RATE = 0.25
 const STEPS_PER_CLOCK_READ = 64
+/** The page stops a worker that is silent for long, because it must be in code that reports no steps. */
+const HEARTBEAT_MILLIS = 1_000
 /** Shorter strings are bounded by the time limit, and counting them would exhaust the budget of any long session. */
 const MIN_COUNTED_LENGTH = 512
 
@@ -34,8 +36,10 @@ export const SESSION_LIMITS: BudgetLimits = {
 export function getLimitsToOpen(name: CallName, args: readonly unknown[]): BudgetLimits | null {
   if (name === 'openWalkthrough') return { ...SESSION_LIMITS, pods: LIMITS.linkPods }
   if (name === 'openApplication') return { ...SESSION_LIMITS, pods: Number.POSITIVE_INFINITY }
-  const { file, shared, history, exercise, images }: Partial<OpenOptions> = Object(args[0])
-  return (file ?? shared ?? history ?? exercise ?? images) === undefined ? null : SESSION_LIMITS
+  const { file, shared, history, exercise, images, nodes, position }: Partial<OpenOptions> = Object(args[0])
+  // A link's `at` may be two hours ahead, and its `step` may be in a lesson with 5,000 nodes.
+  const skipsAhead = position !== undefined && (nodes !== undefined || 'at' in Object(position))
+  return skipsAhead || (file ?? shared ?? history ?? exercise ?? images) !== undefined ? SESSION_LIMITS : null
 }
 
 export class LinkBudget implements WorkObserver {
@@ -48,16 +52,17 @@ export class LinkBudget implements WorkObserver {
   private spentMillis = 0
   private storedBytes = 0
   private lastReadAt = 0
+  private lastReportAt = 0
   private stepsSinceRead = 0
   /** The state of the current operation. */
   private operation = { creditMillis: 0, isInterrupted: false }
   private readonly now: () => number
-  private readonly onChange: (exceeded: ExceededLimit | null) => void
+  private readonly onStatus: (status: BudgetStatus) => void
 
   /** @param now a clock in milliseconds. By default, time stands still. */
-  constructor(now = (): number => 0, onChange: (exceeded: ExceededLimit | null) => void = () => {}) {
+  constructor(now = (): number => 0, onStatus: (status: BudgetStatus) => void = () => {}) {
     this.now = now
-    this.onChange = onChange
+    this.onStatus = onStatus
   }
 
   /** Starts the budget of another session. */
@@ -93,6 +98,11 @@ export class LinkBudget implements WorkObserver {
     return { result, resumed: this.resumption.promise }
   }
 
+  report(): void {
+    this.lastReportAt = this.lastReadAt
+    this.onStatus({ type: 'budget-status', hasLimits: this.limits !== null, exceeded: this.exceeded })
+  }
+
   onDelivery(): void {
     const credit = Math.min(MILLIS_PER_DELIVERY, this.operation.creditMillis, this.spentMillis)
     this.operation.creditMillis -= credit
@@ -121,6 +131,7 @@ export class LinkBudget implements WorkObserver {
     this.spentMillis += now - this.lastReadAt
     this.lastReadAt = now
     this.stepsSinceRead = 0
+    if (now - this.lastReportAt > HEARTBEAT_MILLIS) this.report()
     this.check('millis', this.spentMillis)
   }
 
@@ -139,14 +150,13 @@ export class LinkBudget implements WorkObserver {
     })
     this.resumption = { promise, resolve }
     this.exceeded = exceeded
-    this.onChange(exceeded)
+    this.report()
   }
 
   private resume(): void {
     this.spentMillis = 0
-    if (this.exceeded === null) return
     this.exceeded = null
-    this.onChange(null)
+    this.report()
     this.resumption.resolve()
   }
 }

@@ -42,10 +42,7 @@ Object.assign(globalThis, { downloadChunks })
 const downloader = new Downloader((hasFailed) => post({ type: 'download-status', hasFailed }))
 const { download } = downloader
 
-const budget = new LinkBudget(
-  () => performance.now(),
-  (exceeded) => post({ type: 'budget-status', exceeded }),
-)
+const budget = new LinkBudget(() => performance.now(), post)
 
 const host = new OnDemandBackend(
   {
@@ -196,6 +193,7 @@ function receive(message: unknown): void {
   if (isForRunner(message)) return serveRun(message)
   if (Object(message).type === 'retry-download') downloader.retry()
   if (Object(message).type === 'raise-budget') budget.raise()
+  if (Object(message).type === 'ping') budget.report()
   // Ignore malformed messages, because there is no caller to respond to.
   if (!isCall(message)) return
   const previous = callQueue

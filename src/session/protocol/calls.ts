@@ -399,8 +399,11 @@ export interface ExceededLimit {
   readonly limit: number
 }
 
+/** Sent after each change, every second of a long operation, and in response to the message `ping`. */
 export interface BudgetStatus {
   readonly type: 'budget-status'
+  /** False if the open session has no budget. */
+  readonly hasLimits: boolean
   /** Set while the simulation waits for the page to send the message `raise-budget`. */
   readonly exceeded: ExceededLimit | null
 }

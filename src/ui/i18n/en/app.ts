@@ -73,6 +73,7 @@ export const app = {
     pods: (limit: number) =>
       `The simulation is paused because the cluster is about to exceed ${limit} Pods. Continuing may slow down this tab.`,
   },
+  budgetStopped: 'It was stopped after 20 seconds without a response.',
   budgetContinue: 'Continue anyway',
   budgetLeave: 'Leave',
   pageFailedTitle: 'Part of this page couldn’t be displayed',

@@ -69,6 +69,7 @@ export const app: Texts<typeof english> = {
     bytes: (limit) => `数据量超过 ${limit / 2 ** 20} MiB，模拟已暂停。继续运行可能导致页面崩溃。`,
     pods: (limit) => `集群中的 Pod 即将超过 ${limit} 个，模拟已暂停。继续运行可能导致页面卡顿。`,
   },
+  budgetStopped: '模拟器连续 20 秒没有响应，已被终止。',
   budgetContinue: '仍然继续',
   budgetLeave: '离开',
   pageFailedTitle: '部分页面内容无法显示',
