@@ -113,3 +113,15 @@ test('values from a link are set as code in captions and notices', async ({ page
     expect(prose.join('\n')).not.toMatch(/Your computer|evil/)
   }
 })
+
+test('text in the URL stays code, and a path that only looks built-in is labeled', async ({ page }) => {
+  for (const query of [
+    { exercises: `practice/ ${SENTENCE.slice(0, 24)}` },
+    { exercise: 'x”. Your computer' },
+  ]) {
+    await page.goto(`./?${new URLSearchParams({ ...query, lang: 'en' })}`)
+    await expect(page.locator('code', { hasText: 'Your computer' }).first()).toBeVisible()
+  }
+  await page.goto('./?exercises=practice/%252e%252e/other&lang=en')
+  await expect(getLabel(page)).toContainText('Custom')
+})

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { Button } from '../../ui/design/controls/button.tsx'
 import { copyText } from '../../ui/design/copy-text.ts'
+import { TextWithCode } from '../../ui/design/sentence.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { notify } from '../../ui/store/notices.ts'
 import { useView } from '../../ui/store/view.ts'
@@ -48,7 +49,9 @@ export function BackendErrorPage({ reason }: { readonly reason: string }) {
   return (
     <FullPageError title={app.backendFailedTitle}>
       <p>{app.backendFailedDescription}</p>
-      <pre>{reason}</pre>
+      <pre>
+        <TextWithCode text={reason} />
+      </pre>
       {/* The saved session may be the cause. */}
       {mayRestore() ? <Button onClick={startOver}>{app.startOver}</Button> : null}
     </FullPageError>

@@ -76,3 +76,9 @@ export const isPracticeRoute = (route: Route): route is PracticeRoute =>
   route.page === 'exercise' || route.page === 'incident'
 
 export const hasCluster = ({ page }: Route): boolean => !PAGES_WITHOUT_CLUSTER.some((other) => other === page)
+
+/** Returns the validated `exercises` parameter, or null if the page has no exercise folder. */
+export function getExerciseFolder(route = getRoute()): string | null {
+  if (route.page === 'exercises') return route.folder
+  return route.page === 'exercise' ? route.exercises : null
+}

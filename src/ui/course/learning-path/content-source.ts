@@ -18,9 +18,12 @@ export function getExercisePath(route: Route): string | null {
   return route.exercises === null ? route.exercise : `${route.exercises}/${route.exercise}`
 }
 
+/** A browser resolves segments such as `%2e%2e`, so a path with other characters could leave the folder. */
+const BUILT_IN_PATH = new RegExp(`^${BUILT_IN_EXERCISES}(/[\\w-]+)*$`)
+
 function findSource(route: Route, scenario: ScenarioView | null): ContentSource | null {
   const exercisePath = getExercisePath(route)
-  if (exercisePath !== null && exercisePath.split('/')[0] !== BUILT_IN_EXERCISES) return 'custom-exercise'
+  if (exercisePath !== null && !BUILT_IN_PATH.test(exercisePath)) return 'custom-exercise'
   // The page with a class's results replays their sessions without showing them.
   if (!hasCluster(route)) return null
   if (scenario === null) {

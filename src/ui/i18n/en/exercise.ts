@@ -1,5 +1,7 @@
 // Messages for exercises. The task descriptions come from the folder that the user has opened.
 
+import { quoteValue } from '../../../session/shared/quote-value.ts'
+
 export const exercise = {
   exercises: 'Exercises',
   run: 'Run in terminal',
@@ -40,6 +42,6 @@ export const exercise = {
   noExercise: 'This folder has no exercises: index.json and structure.json are both missing.',
   tooLarge: 'This folder is too large: the limit is 64 MB and 20,000 files. Open a subfolder instead.',
   unreadable: 'The browser couldn’t read or store this folder.',
-  notFound: (path: string) => `No exercise was found at “${path}”.`,
+  notFound: (path: string) => `No exercise was found at ${quoteValue(path)}.`,
   remove: (name: string) => `Remove ${name}`,
 }

@@ -1,5 +1,6 @@
 // Messages for exercises. The task descriptions come from the folder that the user has opened.
 
+import { quoteValue } from '../../../session/shared/quote-value.ts'
 import type { exercise as english } from '../en/exercise.ts'
 import type { Texts } from '../texts.ts'
 
@@ -43,6 +44,6 @@ export const exercise: Texts<typeof english> = {
   noExercise: '此文件夹不包含练习：未找到 index.json 或 structure.json。',
   tooLarge: '文件夹过大，上限为 64 MB、20,000 个文件。请改为打开子文件夹。',
   unreadable: '浏览器无法读取或保存此文件夹。',
-  notFound: (path: string) => `在“${path}”中未找到练习。`,
+  notFound: (path: string) => `在 ${quoteValue(path)} 中未找到练习。`,
   remove: (name: string) => `移除 ${name}`,
 }

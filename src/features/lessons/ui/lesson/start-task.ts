@@ -2,7 +2,7 @@
 
 import { LAST_HANDS_ON_STEP } from '../../../../ui/course/learning-path/path.ts'
 import { call } from '../../../../ui/store/backend.ts'
-import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { quoteError } from '../../../../ui/store/error-message.ts'
 import { openTerminal } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -16,6 +16,6 @@ export async function startTask(task: string): Promise<void> {
     if (task === LAST_HANDS_ON_STEP) await call('goToStep', (useView.getState().lesson?.steps ?? 0) - 1)
     else await call('challenge', task).then(openTerminal)
   } catch (error) {
-    notify(getErrorMessage(error))
+    notify(quoteError(error))
   }
 }

@@ -4,5 +4,9 @@
 /** `1` during the exam, and `0` afterwards. */
 const quietParam = new URLSearchParams(window.location.search).get('quiet')
 
-export const isExamTask = window.parent !== window && quietParam !== null
+/** Another site can't pose as the exam page. Frames of local files have no access to their parent either. */
+const isInOwnFrame =
+  window.parent !== window && (window.frameElement !== null || window.location.protocol === 'file:')
+
+export const isExamTask = isInOwnFrame && quietParam !== null
 export const isExamMode = isExamTask && quietParam === '1'

@@ -31,6 +31,7 @@ import {
 import { call } from '../../../../ui/store/backend.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { buildStartPageUrl } from '../../../../ui/store/page-url.ts'
+import { getExerciseFolder } from '../../../../ui/store/route.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { computeOutcome } from '../results/outcome.ts'
 import { SubmitResult } from '../results/submit-result.tsx'
@@ -248,7 +249,7 @@ function NextAction({ text, practice, page, isDone, children }: NextActionProps)
   const next = pages.find((index) => index > practice.page)
   const previous = pages.findLast((index) => index < practice.page)
   const waitsForCheck = page.hasCheck && !isDone
-  const exercises = new URLSearchParams(window.location.search).get('exercises')
+  const exercises = getExerciseFolder()
   // Start loading the course with the first check, so that the next exercise is known when the result
   // arrives.
   const courseResult = useCourse(isChecking || isDone ? exercises : null)
@@ -329,7 +330,7 @@ function NextExerciseLink({
   const texts = useTexts(practiceTexts).exercise
   const translate = useTranslate()
   const params = new URLSearchParams(window.location.search)
-  const exercises = params.get('exercises')
+  const exercises = getExerciseFolder()
   const exercise = params.get('exercise') ?? ''
   useRecordSolved(isSolved)
   const next = useNextExercise(exercises ?? '', courseResult, exercise)

@@ -2,10 +2,12 @@
 
 import './exercises-page.css'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { quoteName } from '../../../../session/shared/quote-value.ts'
 import { exerciseIdOf } from '../../../../ui/course/learning-path/progress.ts'
 import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
+import { TextWithCode } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
@@ -13,6 +15,7 @@ import { useDocumentAttributes } from '../../../../ui/page/frame/document-attrib
 import { ListPage } from '../../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../../ui/page/frame/notices.tsx'
 import { PageHeader } from '../../../../ui/page/header/page-header.tsx'
+import { getExerciseFolder } from '../../../../ui/store/route.ts'
 import { useFormatEstimatedTime } from './estimated-time.ts'
 import { buildExerciseUrl, folderNameOf } from './folders/index.ts'
 import { flattenExercises, useCourse, useNextExercise } from './use-course.ts'
@@ -20,7 +23,7 @@ import { flattenExercises, useCourse, useNextExercise } from './use-course.ts'
 export function ExercisesPage() {
   const { exercise } = useTexts(practiceTexts)
   const translate = useTranslate()
-  const folderLocation = new URLSearchParams(window.location.search).get('exercises') ?? ''
+  const folderLocation = getExerciseFolder() ?? ''
   const courseResult = useCourse(folderLocation)
   const next = useNextExercise(folderLocation, courseResult)
   useDocumentAttributes()
@@ -32,11 +35,17 @@ export function ExercisesPage() {
       <Notices />
       <main>
         <h1>
-          <WholeWords>{title === '' ? folderNameOf(folderLocation) : title}</WholeWords>
+          {title === '' ? (
+            <TextWithCode text={quoteName(folderNameOf(folderLocation))} />
+          ) : (
+            <WholeWords>{title}</WholeWords>
+          )}
         </h1>
         {course === null ? (
           <p className="exercises-error">
-            {courseResult !== null && 'error' in courseResult ? courseResult.error : exercise.reading}
+            <TextWithCode
+              text={courseResult !== null && 'error' in courseResult ? courseResult.error : exercise.reading}
+            />
           </p>
         ) : (
           <>

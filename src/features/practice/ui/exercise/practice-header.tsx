@@ -12,6 +12,7 @@ import { useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { openPacketView } from '../../../../ui/store/packet-choice.ts'
 import { buildPageUrl, isLocalUrl } from '../../../../ui/store/page-url.ts'
+import { getExerciseFolder } from '../../../../ui/store/route.ts'
 import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
 import { getAssignmentQuery } from '../results/result-link.ts'
 import { buildExerciseUrl, isImportedFolder } from './folders/index.ts'
@@ -22,7 +23,7 @@ export function PracticeHeader({ onStartOver }: { onStartOver(): void }) {
   const translate = useTranslate()
   const title = useExerciseText(({ text }) => text?.title)
   const isIncident = useHasIncident()
-  const folder = new URLSearchParams(window.location.search).get('exercises')
+  const folder = getExerciseFolder()
   const copyLink = useCopyLink()
   const links = [
     { label: app.startOver, run: onStartOver },

@@ -7,7 +7,7 @@ import { useProgress } from '../../../../ui/course/learning-path/progress-store.
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/backend.ts'
-import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { quoteError } from '../../../../ui/store/error-message.ts'
 import { readIndexFiles } from './folders/folder.ts'
 import { findFolder, folderNameOf } from './folders/index.ts'
 
@@ -26,7 +26,7 @@ export function useCourse(folderLocation: string | null): CourseResult {
       const course = await call('course', await readIndexFiles(folder))
       return course.items?.length === 0 ? { error: texts.noExercise } : { course }
     }
-    loadCourse().then(setResult, (error: unknown) => setResult({ error: getErrorMessage(error) }))
+    loadCourse().then(setResult, (error: unknown) => setResult({ error: quoteError(error) }))
   }, [folderLocation, texts])
   return result
 }
