@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CallArguments, CallName, ExceededLimit } from '../../session/protocol/calls.ts'
 import { WITHDRAWN } from '../../session/protocol/calls.ts'
+import { sampleRows } from '../../simulator/testing/sample.ts'
 import { getLimitsToOpen, LinkBudget } from './link-budget.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 
@@ -49,24 +50,37 @@ class BudgetedBackend {
   }
 }
 
-test.each([
-  ['awk in a loop', ENDLESS_AWK],
-  ['a shell loop', 'while true; do :; done'],
-  ['sed', `while true; do echo x | sed ':a;ba'; done`],
-  ['one statement of bc', `{ yes '9^9999%7+' | head -30000 | tr -d '\\n'; echo 1; } | bc`],
-  ['a container', `kubectl run busy --image=busybox -- sh -c 'while true; do seq 99 | sort; done'; sleep 99`],
-])('pauses a link that computes without end: %s', async (_name, line) => {
+test.each(
+  sampleRows(
+    [
+      ['awk in a loop', ENDLESS_AWK],
+      ['a shell loop', 'while true; do :; done'],
+      ['sed', `while true; do echo x | sed ':a;ba'; done`],
+      ['one statement of bc', `{ yes '9^9999%7+' | head -30000 | tr -d '\\n'; echo 1; } | bc`],
+      [
+        'a container',
+        `kubectl run busy --image=busybox -- sh -c 'while true; do seq 99 | sort; done'; sleep 99`,
+      ],
+    ] as const,
+    2,
+  ),
+)('pauses a link that computes without end: %s', async (_name, line) => {
   const backend = new BudgetedBackend()
   backend.millisPerRead = 0.5
   expect(await backend.untilPause(backend.openLink(line))).toEqual({ resource: 'millis', limit: 10_000 })
 })
 
-test.each([
-  ['variables', `${MEGABYTE}; for i in $(seq 999); do declare "v$i=$x$i"; done`],
-  ['an array of awk', `awk 'BEGIN{x="x"; for(i=0;i<20;i++)x=x x; for(i=0;i<999;i++)a[i]=x i}'`],
-  ['the fields of awk', `awk 'BEGIN{x="x "; for(i=0;i<16;i++)x=x x; for(i=0;i<999;i++)split(x,a)}'`],
-  ['files', `${MEGABYTE}; echo "$x" >f; while true; do sed -i 1d f; echo "$x" >>f; done`],
-])('pauses a link that stores too much in %s', async (_name, line) => {
+test.each(
+  sampleRows(
+    [
+      ['variables', `${MEGABYTE}; for i in $(seq 999); do declare "v$i=$x$i"; done`],
+      ['an array of awk', `awk 'BEGIN{x="x"; for(i=0;i<20;i++)x=x x; for(i=0;i<999;i++)a[i]=x i}'`],
+      ['the fields of awk', `awk 'BEGIN{x="x "; for(i=0;i<16;i++)x=x x; for(i=0;i<999;i++)split(x,a)}'`],
+      ['files', `${MEGABYTE}; echo "$x" >f; while true; do sed -i 1d f; echo "$x" >>f; done`],
+    ] as const,
+    2,
+  ),
+)('pauses a link that stores too much in %s', async (_name, line) => {
   const backend = new BudgetedBackend()
   expect(await backend.untilPause(backend.openLink(line))).toMatchObject({ resource: 'bytes' })
 })

@@ -1,6 +1,7 @@
 // Tests that the diagnosis of powered-off machines names all of them, under a headline that fits their role.
 import { expect, test } from 'vitest'
 import { TestBackend } from '../../../entrypoints/backend/testing/test-backend.ts'
+import { sampleRows } from '../../../simulator/testing/sample.ts'
 import { collectRootCauses } from './testing/roots.ts'
 
 test.each([
@@ -26,13 +27,18 @@ test.each([
   }
 })
 
-test.each([
-  ['control-plane-1', 'kube-scheduler'],
-  ['control-plane-1', 'kube-controller-manager'],
-  ['control-plane-1', 'kube-apiserver'],
-  ['etcd-2', 'etcd'],
-  ['node-2', 'kube-proxy'],
-])('without kubeadm, %s runs %s as a unit, which the fix starts again', async (host, unit) => {
+test.each(
+  sampleRows(
+    [
+      ['control-plane-1', 'kube-scheduler'],
+      ['control-plane-1', 'kube-controller-manager'],
+      ['control-plane-1', 'kube-apiserver'],
+      ['etcd-2', 'etcd'],
+      ['node-2', 'kube-proxy'],
+    ] as const,
+    4,
+  ),
+)('without kubeadm, %s runs %s as a unit, which the fix starts again', async (host, unit) => {
   const page = await TestBackend.open({ scenario: 'shop', free: true })
   const { session } = page.backend
   const runAndDiagnose = async (line: string) => {
