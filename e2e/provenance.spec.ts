@@ -114,7 +114,11 @@ test('values from a link are set as code in captions and notices', async ({ page
   }
 })
 
-test('text in the URL stays code, and a path that only looks built-in is labeled', async ({ page }) => {
+test('text in the URL stays code, and a path that only looks built-in is labeled', async ({
+  page,
+  expectedErrors,
+}) => {
+  expectedErrors.push('404')
   for (const query of [
     { exercises: `practice/ ${SENTENCE.slice(0, 24)}` },
     { exercise: 'x”. Your computer' },
