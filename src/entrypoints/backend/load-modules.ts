@@ -16,6 +16,7 @@ const BACKEND_MODULES = {
   diagnosis: () => import('../../session/explanations/diagnosis/index.ts'),
   commands: () => import('../../session/explanations/walkthroughs/commands/index.ts'),
   lessonRows: () => import('../../features/lessons/model/step-walkthrough.ts'),
+  whatWorks: () => import('../../session/explanations/what-works/index.ts'),
   sequence: () => import('../../session/readers/sequence/index.ts'),
   packets: () => import('../../session/readers/packets/packet-calls.ts'),
   etcdLog: () => import('../../session/readers/etcd-log/etcd-log.ts'),

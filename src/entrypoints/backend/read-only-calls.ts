@@ -16,6 +16,7 @@ const READ_ONLY_CALLS: ReadonlySet<string> = new Set<CallName>([
   'forecast',
   'logView',
   'diagnose',
+  'whatWorks',
   'walkthrough',
   'headlines',
   'reviewCauses',

@@ -185,6 +185,7 @@ export class SessionBackend {
       return this.moveCursor((session) => replayWithout(session, seq, this.active.practice !== null))
     },
     diagnose: () => getModule('diagnosis').diagnoseAtCursor(this.active.session),
+    whatWorks: () => getModule('whatWorks').findWhatWorks(this.active.session),
     walkthrough: (seq) => getModule('commands').reportWalkthrough(this.active.session, seq),
     headlines: () => getModule('diagnosis').summarizeAtCursor(this.active.session),
     reviewCauses: () => {

@@ -191,6 +191,7 @@ export function installAutomation(opened: Promise<void>): void {
     log: (...extraArgs: unknown[]) => callAndPaint('log', ...extraArgs),
     forecast: (...extraArgs: unknown[]) => callAndPaint('forecast', ...extraArgs),
     diagnose: (...extraArgs: unknown[]) => callAndPaint('diagnose', ...extraArgs),
+    whatWorks: (...extraArgs: unknown[]) => callAndPaint('whatWorks', ...extraArgs),
     walkthrough: (...seq: unknown[]) => callAndPaint('walkthrough', ...seq),
     digest: (...extraArgs: unknown[]) => callAndPaint('digest', ...extraArgs),
     progress: async () => buildProgressReport(syncProgress()),

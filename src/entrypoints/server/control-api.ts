@@ -112,6 +112,8 @@ async function handleControlRoute(
       return backend.call('state', [])
     case 'GET /diagnosis':
       return backend.call('diagnose', [])
+    case 'GET /what-works':
+      return backend.call('whatWorks', [])
     case 'GET /digest':
       return { now: clock.state.now, digest: backend.call('digest', []) }
     case 'GET /clock':

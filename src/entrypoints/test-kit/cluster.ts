@@ -9,6 +9,7 @@ import type { WalkthroughReport, WriteRecord } from '../../session/protocol/comm
 import type { LogEntry } from '../../session/protocol/log-view.ts'
 import type { ClusterState, RequestCounts } from '../../session/protocol/page-api.ts'
 import type { Problem } from '../../session/protocol/problem-view.ts'
+import type { Attempt } from '../../session/protocol/what-works.ts'
 import type { Fault } from './faults.ts'
 import type { ObjectOf } from './objects.ts'
 
@@ -182,6 +183,8 @@ export interface Cluster {
    * Returns the current problems, each with its symptom and causes. The list is empty for a healthy cluster.
    */
   diagnose(): Promise<Problem[]>
+  /** Tries seven ordinary things on discarded forks, such as a write or a container's restart. Makes no history. */
+  whatWorks(): Promise<Attempt[]>
   /**
    * Describes what a command has caused so far: its writes, the rows of its walkthrough, and its outcome.
    * @param seq The `seq` of its `command` trace line. Defaults to the latest command that reached the API.

@@ -222,6 +222,7 @@ export function connect(server: ServerProcess, wrapCall: CallWrapper = (_call, r
     rehearse: (options = {}) => call('rehearse', () => json('POST /rehearsals', options)),
     state: () => call('state', () => json('GET /state')),
     diagnose: () => call('diagnose', () => json('GET /diagnosis')),
+    whatWorks: () => call('what works', () => json('GET /what-works')),
     log: () => call('log', async () => (await json<{ entries: LogEntry[] }>('GET /log')).entries),
     explain: (object, options = {}) => {
       const reference = typeof object === 'string' ? object : formatReference(object)

@@ -23,3 +23,20 @@ test('explains an object under each spelling of its name', async () => {
   await cluster.kubectl('delete deployment shop')
   expect(await cluster.explain('deployment/shop')).toContain('has been deleted')
 })
+
+test('`whatWorks` reports a stopped scheduler in an empty cluster, and makes no history', async () => {
+  const cluster = await startInProcessCluster({ nodes: 1 })
+  await cluster.fault({ fault: 'process-down', target: 'kube-scheduler-1' })
+  const digest = await cluster.digest()
+  const results = Object.fromEntries((await cluster.whatWorks()).map(({ id, result }) => [id, result]))
+  expect(results).toEqual({
+    serve: 'untried',
+    api: 'works',
+    restart: 'untried',
+    create: 'works',
+    schedule: 'fails',
+    start: 'works',
+    route: 'untried',
+  })
+  expect(await cluster.digest()).toBe(digest)
+})

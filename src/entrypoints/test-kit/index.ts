@@ -24,3 +24,4 @@ export type { KubernetesObject, ObjectOf } from './objects.ts'
  */
 export const startCluster = async (options: ClusterOptions = {}): Promise<Cluster> =>
   connect(await startServerProcess(options))
+export type { Attempt } from '../../session/protocol/what-works.ts'

@@ -76,6 +76,7 @@ const SIGNATURES: Readonly<Record<Method, readonly [position: number, ...names: 
   rehearse: [0, 'only', 'seeds', 'restartSeconds'],
   state: [0],
   diagnose: [0],
+  whatWorks: [0],
   walkthrough: [1],
   writes: [0, 'actor', 'verb', 'resource', 'name', 'since'],
   log: [0],

@@ -205,6 +205,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   logView: z.tuple([z.optional(z.strictObject({ simulates: z.boolean() }))]),
   replayWithout: z.tuple([z.int()]),
   diagnose: noArgs,
+  whatWorks: noArgs,
   walkthrough: z.tuple([z.optional(z.int())]),
   headlines: noArgs,
   reviewCauses: noArgs,

@@ -38,6 +38,7 @@ import type { SequenceView } from './sequence-view.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { LinkReport, SharedWalkthrough, WalkthroughLink } from './walkthrough-link.ts'
 import type { FollowOptions } from './walkthrough-view.ts'
+import type { Attempt } from './what-works.ts'
 
 /**
  * The size limit for a manifest or scenario file in a call. The page measures bytes, and the backend measures
@@ -296,6 +297,8 @@ export interface Calls {
   replayWithout(seq: number): null
   /** Returns each symptom at the cursor with its causes, or an empty list if the cluster is healthy. */
   diagnose(): readonly Problem[]
+  /** See `VitrineApi.whatWorks`. */
+  whatWorks(): readonly Attempt[]
   /** See `VitrineApi.walkthrough`. */
   walkthrough(seq?: number): WalkthroughReport
   /**

@@ -7,6 +7,7 @@ import type { WalkthroughReport } from './command-walkthrough.ts'
 import type { FaultSpec } from './fault-spec.ts'
 import type { LogEntry } from './log-view.ts'
 import type { Problem } from './problem-view.ts'
+import type { Attempt } from './what-works.ts'
 
 export type StepSize = 'message' | 'write' | 'chapter' | 'until-quiet'
 
@@ -186,6 +187,8 @@ export interface VitrineApi {
   forecast(): Promise<readonly LogEntry[]>
   /** The current problems: each symptom with its causes, down to the root causes. Empty when all is well. */
   diagnose(): Promise<readonly Problem[]>
+  /** Tries seven ordinary things on discarded forks, such as a write or a container's restart. Makes no history. */
+  whatWorks(): Promise<readonly Attempt[]>
   /**
    * Describes what a command has caused so far: its writes, the rows of its walkthrough, and its outcome.
    * @param seq The `seq` of its `command` trace line. Defaults to the latest command that reached the API.

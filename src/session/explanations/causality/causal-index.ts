@@ -16,12 +16,10 @@ import { LatestChanges, rankOf } from './latest-changes.ts'
 import { changesMachine } from './machine-changes.ts'
 import { PodAttribution } from './pod-attribution.ts'
 import { changesRules, isCoveredBy } from './references.ts'
-import { findActor, isBackground, isWriteRequest, toCommandOrigin } from './requests.ts'
+import { findActor, isBackground, isWriteRequest, TERMINAL, toCommandOrigin } from './requests.ts'
 import type { ApiCall, Decision, Link, Origin, Recorded, Round } from './rounds.ts'
 import { createOrigin, isFromClient, isTarget } from './rounds.ts'
 
-/** The process that sends the requests of commands and real clients. */
-const TERMINAL = 'kubectl'
 /** A drain that a PodDisruptionBudget blocks prints an error every five seconds, forever. */
 const MAX_ERRORS = 20
 

@@ -9,6 +9,9 @@ import type { WriteRecord } from '../../protocol/command-walkthrough.ts'
 import type { ApiCall, Decision, Origin, Recorded } from './rounds.ts'
 import { createOrigin, isAccepted, isTarget } from './rounds.ts'
 
+/** The process that sends the requests of commands and real clients. */
+export const TERMINAL = 'kubectl'
+
 const VERB_BY_METHOD: Readonly<Record<string, WriteRecord['verb']>> = {
   POST: 'create',
   PUT: 'update',

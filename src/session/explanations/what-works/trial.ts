@@ -1,0 +1,99 @@
+// A discarded fork on which one attempt runs. It sends its requests as an administrator's client does, so the state
+// of the user's terminal and kubeconfig doesn't matter.
+
+import type { HttpMethod } from '../../../cluster/api/http.ts'
+import { CONTENT_JSON } from '../../../cluster/api/http.ts'
+import type { RequestMessage, ResponseMessage } from '../../../cluster/api/messages.ts'
+import type { Status } from '../../../cluster/api/status.ts'
+import { milliseconds, seconds } from '../../../simulator/micros.ts'
+import { isMessage } from '../../../simulator/trace.ts'
+import type { Branch } from '../../history/branch.ts'
+import type { DiagramTables } from '../../projections/diagram-tables.ts'
+import type { ServicesState } from '../../projections/services.ts'
+import { TERMINAL } from '../causality/requests.ts'
+
+/** An attempt that hasn't succeeded within this time has failed. */
+export const ATTEMPT_MICROS = seconds(30)
+const POLL_MICROS = milliseconds(250)
+
+/** `rejection` is the message with which the API refused a request. Without it, the API gave no usable answer. */
+export type Reply = { readonly isAccepted: boolean; readonly rejection?: string }
+
+export function simulateUntil(branch: Branch, until: number): void {
+  while ((branch.simulator.nextAt() ?? Number.POSITIVE_INFINITY) <= until) branch.step()
+  branch.advanceClockTo(until)
+}
+
+export class Trial {
+  readonly branch: Branch
+  readonly startedAt: number
+
+  constructor(base: Branch) {
+    this.branch = base.copy()
+    this.startedAt = base.head
+  }
+
+  get diagram(): DiagramTables {
+    return this.branch.diagram.at(this.branch.recording.length)
+  }
+
+  get services(): ServicesState {
+    return this.branch.projections.services.at(this.branch.recording.length)
+  }
+
+  get elapsedMicros(): number {
+    return this.branch.head - this.startedAt
+  }
+
+  /** Simulates until `isDone` returns true or the attempt's time is up, and returns its last result. */
+  waitFor(isDone: () => boolean): boolean {
+    while (!isDone()) {
+      if (this.elapsedMicros >= ATTEMPT_MICROS) return false
+      simulateUntil(this.branch, this.branch.head + POLL_MICROS)
+    }
+    return true
+  }
+
+  /** Sends one request for each body at once, and waits for all replies. */
+  send(
+    method: HttpMethod,
+    path: string,
+    bodies: readonly (object | null)[],
+    query: Readonly<Record<string, string>> = {},
+  ): Reply {
+    const { branch } = this
+    const { recording } = branch
+    const request = {
+      user: 'kubernetes-admin',
+      method,
+      path,
+      query,
+      headers: { 'content-type': CONTENT_JSON },
+    }
+    let index = recording.length
+    for (const body of bodies)
+      branch.perform({ do: 'request', ...request, body: body && JSON.stringify(body) }, false)
+    const ids = new Set<RequestMessage['id']>()
+    const responses: ResponseMessage['response'][] = []
+    const hasAllResponses = this.waitFor(() => {
+      for (; index < recording.length; index++) {
+        const event = recording.event(index)
+        if (event === undefined || !isMessage(event)) continue
+        if (event.type === 'request' && event.from === TERMINAL) {
+          const { id, request: sent } = event.message as RequestMessage
+          if (sent.method === method && sent.path === path) ids.add(id)
+        } else if (event.type === 'response' && event.to === TERMINAL) {
+          const { id, response } = event.message as ResponseMessage
+          if (ids.delete(id)) responses.push(response)
+        }
+      }
+      return responses.length >= bodies.length
+    })
+    if (hasAllResponses && responses.every(({ status }) => status < 300)) return { isAccepted: true }
+    const refused = responses.find(({ status }) => isRejection(status))
+    return { isAccepted: false, ...(refused && { rejection: (refused.body as Status).message }) }
+  }
+}
+
+/** Status 429 means that kube-apiserver is overloaded, which is a failure of the API instead of a policy. */
+const isRejection = (status: number): boolean => status >= 400 && status < 500 && status !== 429
