@@ -104,6 +104,20 @@ test('a root cause offers an explanation and a kubectl command that confirms it'
   await expect(page.getByRole('log', { name: vitrine.texts.kubectl.output })).toContainText(`$ ${line}`)
 })
 
+test('“What still works?” lists the attempts while something is broken', async ({ open, page }) => {
+  const vitrine = await open({ query: { scenario: 'shop' } })
+  const { title, results } = vitrine.texts.column.whatWorks
+  await page.evaluate(() => window.vitrine!.fault({ fault: 'process-down', target: 'kube-scheduler-1' }))
+  const button = vitrine.nowPanel.getByRole('button', { name: title })
+  await button.click()
+  const dialog = page.getByRole('dialog', { name: title })
+  await expect(dialog.getByRole('img', { name: results.works, exact: true })).toHaveCount(6)
+  await expect(dialog.locator('[data-result="fails"]')).toContainText('Pending')
+  await expectAccessible(page, '.what-works')
+  await page.keyboard.press('Escape')
+  await expect(button).toBeFocused()
+})
+
 test('the log navigates to past events', async ({ page, open }) => {
   const vitrine = await open(LAB)
   await vitrine.deployWebWithTraffic(1)

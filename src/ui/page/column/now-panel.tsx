@@ -7,6 +7,7 @@ import { AnimatePresence } from 'framer-motion'
 import { useState } from 'react'
 import type { Problem, Transition } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
+import { deferred } from '../../design/deferred.tsx'
 import { MotionProvider } from '../../design/motion.tsx'
 import { stripBackticks } from '../../design/sentence.tsx'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
@@ -58,6 +59,7 @@ export function NowPanel({ problems, isUntouched = false, isHint = false }: NowP
         )}
       </div>
       {problems === null || problems.length === 0 ? null : <ProblemTrees problems={problems} />}
+      {problems?.length && !isHint ? <WhatWorksButton /> : null}
       {problems?.length && !hasLostRequests ? <TransientLossNotice /> : null}
       {problems === null ? null : <RecoveringServicesNotice />}
     </section>
@@ -86,6 +88,24 @@ function ReportButton() {
       {texts.willItSurvive}
     </Button>
   ) : null
+}
+
+const WhatWorksDialog = deferred(async () => (await import('./what-works.tsx')).WhatWorksDialog)
+
+/** An exercise leaves the investigation to the learner, and a large cluster would take too long to copy. */
+function WhatWorksButton() {
+  const texts = useLazyTexts().column
+  const [isOpen, setIsOpen] = useState(false)
+  const isOffered = useView(({ practice, fleet }) => practice === null && fleet === null)
+  if (!isOffered) return null
+  return (
+    <>
+      <Button size="small" className="now-what-works" aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
+        {texts.whatWorks.title}
+      </Button>
+      {isOpen ? <WhatWorksDialog onClose={() => setIsOpen(false)} /> : null}
+    </>
+  )
 }
 
 /** Ends every injected fault. A single fault needs no such button, because its root cause offers the repair. */
