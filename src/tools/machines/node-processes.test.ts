@@ -41,6 +41,14 @@ test('the kubelet starts silently with its default flags', () => {
   expect(restartKubelet('--max-pods=110')).toBe('active\n')
 })
 
+test('a signal in a nested SSH session goes to the inner machine', () => {
+  const nested = new Terminal(2)
+  nested.type("ssh node-1 'ssh node-2 pkill -9 kube-proxy'")
+  const isUp = (node: string): boolean =>
+    nested.simulator.slots().some(({ id, up }) => up && id === `${node}/kube-proxy`)
+  expect(['node-1', 'node-2'].map(isUp)).toEqual([true, false])
+})
+
 const runtime = processId('node-1/containerd')
 const OUTAGES = {
   stopped: [

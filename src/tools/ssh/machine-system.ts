@@ -127,7 +127,8 @@ export class MachineSystem implements System {
     this.user = user === 'root' ? ROOT : (lookUpIdentity(rootFiles, user) ?? ROOT)
     this.files =
       user === 'root' ? rootFiles : new Files(lowerLayer, this.upperLayer, [], terminal.now, false, this.user)
-    this.terminal = terminal
+    // In a nested session, the machine in between runs none of the jobs, and its PIDs mean nothing here.
+    this.terminal = terminal instanceof MachineSystem ? terminal.terminal : terminal
     this.installedFiles = installedFiles
   }
 
