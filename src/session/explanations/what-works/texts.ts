@@ -8,7 +8,7 @@ const inEnglish = (nodes: readonly string[]): string => nodes.join(', ').replace
 const inChinese = (nodes: readonly string[]): string => nodes.join('、')
 
 export const texts = {
-  needsApi: text('Not tried, because the API accepts no writes.', 'API 无法写入，因此未尝试。'),
+  needsApi: text('Not tried, because a write to the API failed.', '写入 API 失败，因此未尝试。'),
   rejected: (message: string) =>
     text(
       `Not tried, because the API rejects the request: ${quoteMessage(message)}`,
@@ -17,16 +17,13 @@ export const texts = {
   withDuration: (sentence: LocalizedText, seconds: number) =>
     text(`${sentence.en} It took ${seconds} s.`, `${sentence['zh-CN']}耗时 ${seconds} 秒。`),
   serve: {
-    works: text('Running Pods answer every request.', '运行中的 Pod 能响应所有请求。'),
+    works: text('Running Pods serve every request.', '运行中的 Pod 能响应所有请求。'),
     partly: (served: number, total: number) =>
-      text(
-        `Running Pods answer ${served} of ${total} requests.`,
-        `${total} 个请求中，有 ${served} 个得到了响应。`,
-      ),
-    fails: text('No request gets an answer.', '所有请求都得不到响应。'),
+      text(`Running Pods serve ${served} of ${total} requests.`, `${total} 个请求中，有 ${served} 个成功。`),
+    fails: text('Every request fails.', '所有请求都失败。'),
     noService: text(
-      'Not tried, because no Service has a ready Pod.',
-      '没有任何 Service 有就绪的 Pod，因此未尝试。',
+      'Not tried, because you have no Service with a cluster IP and a ready Pod.',
+      '没有同时具备 ClusterIP 和就绪 Pod 的 Service，因此未尝试。',
     ),
   },
   api: {
@@ -42,12 +39,12 @@ export const texts = {
       ),
     fails: text('A crashed container doesn’t restart.', '崩溃的容器不会重启。'),
     noContainer: text(
-      'Not tried, because no workload’s container is running.',
-      '没有运行中的业务容器，因此未尝试。',
+      'Not tried, because none of your long-running Pods has all its containers running.',
+      '没有容器全部在运行的常驻应用 Pod，因此未尝试。',
     ),
     backOff: text(
-      'Not tried, because each container has restarted recently, so a back-off would delay it.',
-      '每个容器最近都重启过，再次重启要等待退避，因此未尝试。',
+      'Not tried, because the Pods had recent restarts, and back-off would delay the next one.',
+      '待测 Pod 最近有容器重启过，退避会推迟下一次重启，因此未尝试。',
     ),
   },
   create: {
@@ -55,8 +52,8 @@ export const texts = {
     fails: text('A new Deployment gets no Pod.', '新建 Deployment 后，不会创建 Pod。'),
   },
   schedule: {
-    works: (node: string) => text(`A new Pod is assigned to ${node}.`, `新 Pod 被调度到 ${node}。`),
-    fails: text('A new Pod gets no node, and stays Pending.', '新 Pod 得不到调度，一直处于 Pending。'),
+    works: (node: string) => text(`A new Pod is scheduled to ${node}.`, `新 Pod 被调度到 ${node}。`),
+    fails: text('A new Pod isn’t scheduled, so it stays Pending.', '新 Pod 得不到调度，一直处于 Pending。'),
   },
   start: {
     works: text('A Pod that is assigned to a node starts there.', '已分配节点的 Pod 能启动。'),
@@ -72,13 +69,13 @@ export const texts = {
     works: text('Nodes stop sending requests to a deleted Pod.', '删除 Pod 后，各节点不再向它转发请求。'),
     partly: (nodes: readonly string[]) =>
       text(
-        `Nodes stop sending requests to a deleted Pod, except for ${inEnglish(nodes)}.`,
+        `Requests are still sent to a deleted Pod from ${inEnglish(nodes)}, but not from other nodes.`,
         `删除 Pod 后，${inChinese(nodes)} 仍向它转发请求，其他节点不再转发。`,
       ),
     fails: text('Nodes keep sending requests to a deleted Pod.', '删除 Pod 后，各节点仍向它转发请求。'),
     noRules: text(
-      'Not tried, because no node forwards requests to the Pod.',
-      '没有节点向该 Pod 转发请求，因此未尝试。',
+      'Not tried, because no node forwards requests to the Pod chosen for this test.',
+      '没有节点向待测 Pod 转发请求，因此未尝试。',
     ),
   },
 }

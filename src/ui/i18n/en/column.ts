@@ -33,8 +33,9 @@ export const column = {
   reveal: (line: string) => `Run ${line}`,
   whatWorks: {
     title: 'What still works?',
-    trying: 'Trying seven things on copies of the cluster…',
-    about: 'Each was tried on a copy of the cluster, for up to 30 seconds. Your cluster is unchanged.',
+    trying: 'Trying seven operations on copies of the cluster…',
+    about:
+      'Each attempt runs on a copy of the cluster for up to 30 simulated seconds. Your cluster is unchanged.',
     results: { works: 'works', partly: 'partly works', fails: 'fails', untried: 'can’t be tried' },
     names: {
       serve: 'Serving requests',
@@ -43,10 +44,10 @@ export const column = {
       create: 'Creating Pods',
       schedule: 'Scheduling',
       start: 'Starting a Pod',
-      route: 'Updating routes',
+      route: 'Updating Service rules',
     },
     list: (names: readonly string[]) => names.join(' · '),
-    later: (result: string) => `A minute later, it ${result}.`,
+    later: (result: string) => `A minute later, the same operation ${result}.`,
   },
   willItSurvive: 'Will it survive?',
   traceFailedRequest: 'Trace a failed request',

@@ -38,8 +38,8 @@ export const column: Texts<typeof english> = {
   reveal: (line) => `运行 ${line}`,
   whatWorks: {
     title: '哪些功能还正常？',
-    trying: '正在集群的副本上尝试七项操作…',
-    about: '每一项都在集群的副本上实际试过，最多等待 30 秒。你的集群不受影响。',
+    trying: '正在克隆的集群上尝试七项操作……',
+    about: '各项尝试都在克隆的集群上进行，最多等待 30 秒（模拟时间）。你的集群不受影响。',
     results: { works: '正常', partly: '部分正常', fails: '失败', untried: '无法尝试' },
     names: {
       serve: '响应请求',
@@ -51,7 +51,7 @@ export const column: Texts<typeof english> = {
       route: '更新转发规则',
     },
     list: (names) => names.join('、'),
-    later: (result) => `一分钟后：${result}。`,
+    later: (result) => `一分钟后再试：${result}。`,
   },
   willItSurvive: '扛得住吗？',
   traceFailedRequest: '跟踪失败的请求',
