@@ -1,4 +1,4 @@
-// The seven attempts. Each acts on its own fork and judges the result where it is real: on the nodes, or in their
+// The seven attempts. Each acts on its own fork and checks the result where it is real: on the nodes, or in their
 // forwarding rules. None of them looks at the faults, so they hold for any combination.
 
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
@@ -6,14 +6,14 @@ import { seconds } from '../../../simulator/micros.ts'
 import type { PodView } from '../../projections/diagram-state.ts'
 import { hasEnded, isServed, RequestLog } from '../../projections/request-log.ts'
 import type { Attempt, AttemptId } from '../../protocol/what-works.ts'
+import type { AttemptFork, Reply } from './attempt-fork.ts'
+import { simulateUntil } from './attempt-fork.ts'
 import { texts } from './texts.ts'
-import type { Reply, Trial } from './trial.ts'
-import { simulateUntil } from './trial.ts'
 
 export type Finding = Pick<Attempt, 'result' | 'except' | 'text'>
 
 /** @param nodes the nodes to try, with the healthy ones last */
-type Try = (trial: Trial, nodes: readonly string[]) => Finding
+type Try = (fork: AttemptFork, nodes: readonly string[]) => Finding
 
 const NAME = 'what-works'
 const PODS_PATH = '/api/v1/namespaces/default/pods'
@@ -28,56 +28,56 @@ const BACK_OFF_RESET_MICROS = seconds(600)
 
 const untried = (text: LocalizedText): Finding => ({ result: 'untried', text })
 
-const explainRefusal = ({ rejection }: Reply): Finding =>
+const explainRejection = ({ rejection }: Reply): Finding =>
   untried(rejection === undefined ? texts.needsApi : texts.rejected(rejection))
 
-const judge = (isDone: boolean, works: LocalizedText, fails: LocalizedText): Finding =>
+const toFinding = (isDone: boolean, works: LocalizedText, fails: LocalizedText): Finding =>
   isDone ? { result: 'works', text: works } : { result: 'fails', text: fails }
 
 /** Waits until `isDone` holds for every node, and names those for which it doesn't. */
-function judgeNodes(
-  trial: Trial,
+function checkNodes(
+  fork: AttemptFork,
   id: 'restart' | 'start' | 'route',
   nodes: readonly string[],
   isDone: (node: string) => boolean,
 ): Finding {
-  trial.waitFor(() => nodes.every(isDone))
+  fork.waitFor(() => nodes.every(isDone))
   const except = nodes.filter((node) => !isDone(node)).sort()
   if (except.length === 0 || except.length === nodes.length)
-    return judge(except.length === 0, texts[id].works, texts[id].fails)
+    return toFinding(except.length === 0, texts[id].works, texts[id].fails)
   return { result: 'partly', except, text: texts[id].partly(except) }
 }
 
 const isRunning = ({ containers }: PodView): boolean =>
   containers.length > 0 && containers.every(({ state }) => state === 'running')
 
-const listRunningPods = ({ diagram }: Trial): readonly PodView[] =>
+const listRunningPods = ({ diagram }: AttemptFork): readonly PodView[] =>
   diagram.pods
     .values()
     .filter(
       (pod) => pod.node !== null && !pod.namespace.startsWith('kube-') && !pod.deleting && isRunning(pod),
     )
 
-const findNewPod = ({ diagram }: Trial, prefix: string): PodView | undefined =>
+const findNewPod = ({ diagram }: AttemptFork, prefix: string): PodView | undefined =>
   diagram.pods.values().find(({ name, namespace }) => namespace === 'default' && name.startsWith(prefix))
 
 /** Uses an image that a node already has, so that the attempt doesn't depend on a registry. */
-function buildPodSpec(trial: Trial, nodeName?: string): object {
-  const pods = listRunningPods(trial)
+function buildPodSpec(fork: AttemptFork, nodeName?: string): object {
+  const pods = listRunningPods(fork)
   const [container] = (pods.find(({ node }) => node === nodeName) ?? pods[0])?.containers ?? []
   const image = container?.image ?? DEFAULT_IMAGE
   return { nodeName, containers: [{ name: NAME, image, imagePullPolicy: 'IfNotPresent' }] }
 }
 
-const buildPod = (trial: Trial, name: string, nodeName?: string): object => ({
+const buildPod = (fork: AttemptFork, name: string, nodeName?: string): object => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name },
-  spec: buildPodSpec(trial, nodeName),
+  spec: buildPodSpec(fork, nodeName),
 })
 
 /** Lists the ready Pods of the user's Services that have a cluster IP, as `namespace/name`. */
-const listEndpoints = ({ services: { slices, clusterIPs } }: Trial) =>
+const listEndpoints = ({ services: { slices, clusterIPs } }: AttemptFork) =>
   Object.values(slices)
     .filter(
       ({ service }) => !service.startsWith('kube-') && !['', 'None'].includes(clusterIPs[service] ?? ''),
@@ -86,13 +86,13 @@ const listEndpoints = ({ services: { slices, clusterIPs } }: Trial) =>
       Object.entries(addresses).map(([pod, { nodeName }]) => ({ service, pod, nodeName })),
     )
 
-const tryServe: Try = (trial) => {
-  const { branch } = trial
+const tryServe: Try = (fork) => {
+  const { branch } = fork
   const { recording } = branch
   const start = recording.length
   const streams = Object.values(branch.projections.serviceRequests.at(start).services)
   if (!streams.some(({ perSecond }) => perSecond > 0)) {
-    const [endpoint] = listEndpoints(trial)
+    const [endpoint] = listEndpoints(fork)
     if (endpoint === undefined) return untried(texts.serve.noService)
     branch.perform({ do: 'send-requests', service: endpoint.service }, false)
   }
@@ -105,22 +105,22 @@ const tryServe: Try = (trial) => {
   }
   const total = log.requests.length
   const served = log.requests.filter((request) => hasEnded(request) && isServed(request.result)).length
-  if (served === 0 || served === total) return judge(served > 0, texts.serve.works, texts.serve.fails)
+  if (served === 0 || served === total) return toFinding(served > 0, texts.serve.works, texts.serve.fails)
   return { result: 'partly', text: texts.serve.partly(served, total) }
 }
 
-const tryWrite: Try = (trial) => {
+const tryWrite: Try = (fork) => {
   const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { generateName: `${NAME}-` } }
-  const reply = trial.send('POST', '/api/v1/namespaces/default/configmaps', [configMap])
-  if (reply.rejection !== undefined) return explainRefusal(reply)
-  return judge(reply.isAccepted, texts.api.works, texts.api.fails)
+  const reply = fork.send('POST', '/api/v1/namespaces/default/configmaps', [configMap])
+  if (reply.rejection !== undefined) return explainRejection(reply)
+  return toFinding(reply.isAccepted, texts.api.works, texts.api.fails)
 }
 
-const tryRestart: Try = (trial, nodes) => {
+const tryRestart: Try = (fork, nodes) => {
   const lastStartOf = (pod: PodView | undefined): number => pod?.containers[0]?.runIntervals.at(-1) ?? 0
-  const pods = listRunningPods(trial).filter(({ runsToCompletion }) => runsToCompletion !== true)
+  const pods = listRunningPods(fork).filter(({ runsToCompletion }) => runsToCompletion !== true)
   const stablePods = pods.filter(
-    (pod) => pod.restarts === 0 || trial.startedAt - lastStartOf(pod) > BACK_OFF_RESET_MICROS,
+    (pod) => pod.restarts === 0 || fork.startedAt - lastStartOf(pod) > BACK_OFF_RESET_MICROS,
   )
   const targets = new Map(
     stablePods.filter(({ node }) => nodes.includes(node ?? '')).map((pod) => [pod.node ?? '', pod]),
@@ -129,71 +129,71 @@ const tryRestart: Try = (trial, nodes) => {
     return untried(pods.length === 0 ? texts.restart.noContainer : texts.restart.backOff)
   for (const { namespace, name } of targets.values()) {
     const spec = { fault: 'container-crash', target: `${namespace}/${name}` }
-    trial.branch.perform({ do: 'fault', spec, as: null }, false)
+    fork.branch.perform({ do: 'fault', spec, as: null }, false)
   }
-  return judgeNodes(trial, 'restart', [...targets.keys()], (node) => {
-    const pod = trial.diagram.pods.get(targets.get(node)?.uid ?? '')
+  return checkNodes(fork, 'restart', [...targets.keys()], (node) => {
+    const pod = fork.diagram.pods.get(targets.get(node)?.uid ?? '')
     return (
       pod !== undefined &&
       isRunning(pod) &&
-      pod.containers.some(({ runIntervals }) => (runIntervals.at(-1) ?? 0) > trial.startedAt)
+      pod.containers.some(({ runIntervals }) => (runIntervals.at(-1) ?? 0) > fork.startedAt)
     )
   })
 }
 
-const tryCreate: Try = (trial) => {
+const tryCreate: Try = (fork) => {
   // A quota or a policy that rejects every Pod says nothing about the controllers.
-  const dryRun = trial.send('POST', PODS_PATH, [buildPod(trial, NAME)], { dryRun: 'All' })
-  if (!dryRun.isAccepted) return explainRefusal(dryRun)
+  const dryRun = fork.send('POST', PODS_PATH, [buildPod(fork, NAME)], { dryRun: 'All' })
+  if (!dryRun.isAccepted) return explainRejection(dryRun)
   const labels = { app: NAME }
   const spec = {
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: buildPodSpec(trial) },
+    template: { metadata: { labels }, spec: buildPodSpec(fork) },
   }
   const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: NAME }, spec }
-  const reply = trial.send('POST', '/apis/apps/v1/namespaces/default/deployments', [deployment])
-  if (!reply.isAccepted) return explainRefusal(reply)
-  const hasPod = trial.waitFor(() => findNewPod(trial, `${NAME}-`) !== undefined)
-  return judge(hasPod, texts.create.works, texts.create.fails)
+  const reply = fork.send('POST', '/apis/apps/v1/namespaces/default/deployments', [deployment])
+  if (!reply.isAccepted) return explainRejection(reply)
+  const hasPod = fork.waitFor(() => findNewPod(fork, `${NAME}-`) !== undefined)
+  return toFinding(hasPod, texts.create.works, texts.create.fails)
 }
 
-const trySchedule: Try = (trial) => {
-  const reply = trial.send('POST', PODS_PATH, [buildPod(trial, NAME)])
-  if (!reply.isAccepted) return explainRefusal(reply)
-  const findNode = (): string => findNewPod(trial, NAME)?.node ?? ''
-  const isAssigned = trial.waitFor(() => findNode() !== '')
-  return judge(isAssigned, texts.schedule.works(findNode()), texts.schedule.fails)
+const trySchedule: Try = (fork) => {
+  const reply = fork.send('POST', PODS_PATH, [buildPod(fork, NAME)])
+  if (!reply.isAccepted) return explainRejection(reply)
+  const findNode = (): string => findNewPod(fork, NAME)?.node ?? ''
+  const isAssigned = fork.waitFor(() => findNode() !== '')
+  return toFinding(isAssigned, texts.schedule.works(findNode()), texts.schedule.fails)
 }
 
-const tryStart: Try = (trial, nodes) => {
+const tryStart: Try = (fork, nodes) => {
   if (nodes.length === 0) return untried(texts.start.noNode)
   const nameOn = (node: string): string => `${NAME}-${node}-pod`
-  const reply = trial.send(
+  const reply = fork.send(
     'POST',
     PODS_PATH,
-    nodes.map((node) => buildPod(trial, nameOn(node), node)),
+    nodes.map((node) => buildPod(fork, nameOn(node), node)),
   )
-  if (!reply.isAccepted) return explainRefusal(reply)
+  if (!reply.isAccepted) return explainRejection(reply)
   // The borrowed image may exit at once without its usual configuration, so it only has to start.
-  return judgeNodes(trial, 'start', nodes, (node) =>
-    (findNewPod(trial, nameOn(node))?.containers ?? []).some(({ runIntervals }) => runIntervals.length > 0),
+  return checkNodes(fork, 'start', nodes, (node) =>
+    (findNewPod(fork, nameOn(node))?.containers ?? []).some(({ runIntervals }) => runIntervals.length > 0),
   )
 }
 
-const tryRoute: Try = (trial, nodes) => {
-  const [endpoint] = listEndpoints(trial).toSorted(
+const tryRoute: Try = (fork, nodes) => {
+  const [endpoint] = listEndpoints(fork).toSorted(
     (a, b) => nodes.indexOf(b.nodeName) - nodes.indexOf(a.nodeName),
   )
   if (endpoint === undefined) return untried(texts.serve.noService)
   const { service, pod } = endpoint
   const sendsToPod = (machine: string): boolean =>
-    trial.services.rules[machine]?.[service]?.includes(pod) === true
-  const machines = Object.keys(trial.services.rules).filter(sendsToPod)
+    fork.services.rules[machine]?.[service]?.includes(pod) === true
+  const machines = Object.keys(fork.services.rules).filter(sendsToPod)
   if (machines.length === 0) return untried(texts.route.noRules)
   const [namespace, name] = pod.split('/')
-  const reply = trial.send('DELETE', `/api/v1/namespaces/${namespace}/pods/${name}`, [null])
-  if (!reply.isAccepted) return explainRefusal(reply)
-  return judgeNodes(trial, 'route', machines, (machine) => !sendsToPod(machine))
+  const reply = fork.send('DELETE', `/api/v1/namespaces/${namespace}/pods/${name}`, [null])
+  if (!reply.isAccepted) return explainRejection(reply)
+  return checkNodes(fork, 'route', machines, (machine) => !sendsToPod(machine))
 }
 
 export const ATTEMPTS: Readonly<Record<AttemptId, Try>> = {

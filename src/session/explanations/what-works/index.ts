@@ -9,10 +9,10 @@ import { MAX_NODE_CARDS } from '../../scale.ts'
 import type { Session } from '../../session.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
+import { AttemptFork, simulateUntil } from './attempt-fork.ts'
 import type { Finding } from './attempts.ts'
 import { ATTEMPTS } from './attempts.ts'
 import { texts } from './texts.ts'
-import { simulateUntil, Trial } from './trial.ts'
 
 /** A failover, or the detection of a dead node, is over by then. */
 const LATER_MICROS = seconds(60)
@@ -69,11 +69,11 @@ function makeAttempts(base: Branch): readonly Attempt[] {
       attempts.push({ ...write, id, result: 'untried', text: texts.needsApi })
       continue
     }
-    const trial = new Trial(base)
-    const finding = ATTEMPTS[id](trial, nodes)
-    const isSlow = finding.result === 'works' && id !== 'serve' && trial.elapsedMicros > SLOW_MICROS
+    const fork = new AttemptFork(base)
+    const finding = ATTEMPTS[id](fork, nodes)
+    const isSlow = finding.result === 'works' && id !== 'serve' && fork.elapsedMicros > SLOW_MICROS
     const text = isSlow
-      ? texts.withDuration(finding.text, Math.round(trial.elapsedMicros / seconds(1)))
+      ? texts.withDuration(finding.text, Math.round(fork.elapsedMicros / seconds(1)))
       : finding.text
     const hasFailed = finding.result === 'fails' || finding.result === 'partly'
     const problem = hasFailed ? findProblem(problems, id, finding) : undefined

@@ -16,7 +16,7 @@ import { TERMINAL } from '../causality/requests.ts'
 export const ATTEMPT_MICROS = seconds(30)
 const POLL_MICROS = milliseconds(250)
 
-/** `rejection` is the message with which the API refused a request. Without it, the API gave no usable answer. */
+/** `rejection` is the message with which the API rejected a request. Without it, the API gave no usable answer. */
 export type Reply = { readonly isAccepted: boolean; readonly rejection?: string }
 
 export function simulateUntil(branch: Branch, until: number): void {
@@ -24,7 +24,7 @@ export function simulateUntil(branch: Branch, until: number): void {
   branch.advanceClockTo(until)
 }
 
-export class Trial {
+export class AttemptFork {
   readonly branch: Branch
   readonly startedAt: number
 
@@ -90,8 +90,8 @@ export class Trial {
       return responses.length >= bodies.length
     })
     if (hasAllResponses && responses.every(({ status }) => status < 300)) return { isAccepted: true }
-    const refused = responses.find(({ status }) => isRejection(status))
-    return { isAccepted: false, ...(refused && { rejection: (refused.body as Status).message }) }
+    const rejected = responses.find(({ status }) => isRejection(status))
+    return { isAccepted: false, ...(rejected && { rejection: (rejected.body as Status).message }) }
   }
 }
 
