@@ -13,7 +13,7 @@ import type { ServicesState } from '../../projections/services.ts'
 import { TERMINAL } from '../causality/requests.ts'
 
 /** An attempt that hasn't succeeded within this time has failed. */
-export const ATTEMPT_MICROS = seconds(30)
+const ATTEMPT_MICROS = seconds(30)
 const POLL_MICROS = milliseconds(250)
 
 /** `rejection` is the message with which the API rejected a request. Without it, the API gave no usable answer. */
