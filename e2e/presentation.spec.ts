@@ -146,9 +146,21 @@ async function pageDownUntil(vitrine: VitrinePage, label: RegExp): Promise<reado
   return headings
 }
 
+/** Reloads the page, and expects the same slide and the same black button. */
+async function expectSlideAfterReload({ page, slideHeading, slideButton }: VitrinePage): Promise<void> {
+  const readSlide = async () => [await slideHeading.innerText(), await slideButton.innerText()]
+  const slide = await readSlide()
+  await page.reload()
+  await page.evaluate(() => window.vitrine!.ready)
+  await expect.poll(readSlide).toEqual(slide)
+  await expect(page.locator('.slide-notices')).toHaveText('')
+}
+
 const MAX_LECTURE_PRESSES = 60
 
-test('a presentation remote gives the whole lecture, twice with the same captions', async ({ page }) => {
+test('a presentation remote gives the whole lecture, twice with the same captions, despite reloads', async ({
+  page,
+}) => {
   const vitrine = await openStartPage(page)
   await page.keyboard.press('Alt+p')
   await expect(vitrine.slideButton).toHaveText('Next')
@@ -174,8 +186,39 @@ test('a presentation remote gives the whole lecture, twice with the same caption
   await vitrine.button('Reset the cluster').click()
   await page.keyboard.press('Alt+p')
   await expect(vitrine.slideButton).toHaveText('Next')
-  for (const slide of slides) expect(await press(vitrine, 'PageDown')).toBe(slide)
+  for (const slide of slides) {
+    expect(await press(vitrine, 'PageDown')).toBe(slide)
+    if (/^(Worker nodes run|Step 13\.2|etcd works with)/.test(slide)) await expectSlideAfterReload(vitrine)
+  }
   expect(await page.evaluate(() => window.scrollY)).toBe(0)
+
+  await page.keyboard.press('Escape')
+  await expect(vitrine.button('Reset the cluster')).toBeVisible()
+  await page.reload()
+  await expect(vitrine.powerSwitch('node-2')).toBeChecked()
+  await expect(vitrine.slideHeading).toHaveCount(0)
+})
+
+test('a reload returns to the slide of a lesson, and keeps what the presenter has typed', async ({
+  page,
+  open,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const lesson = await open({ query: { scenario: 'rolling-update' } })
+  await page.keyboard.press('Alt+p')
+  await press(lesson, 'PageDown')
+  await press(lesson, 'PageDown')
+  await expectSlideAfterReload(lesson)
+
+  const lecture = await openStartPage(page)
+  await page.keyboard.press('Alt+p')
+  await expect(lecture.slideButton).toHaveText('Next')
+  await page.keyboard.type('kubectl scale deployment shop --replicas=4\n')
+  await expect(lecture.slideButton).toHaveText(lecture.texts.kubectl.whatHappened)
+  await press(lecture, 'PageDown')
+  await press(lecture, 'PageDown')
+  await expectSlideAfterReload(lecture)
+  expect((await pageDownUntil(lecture, /Create a Pod/)).join()).toContain('4')
 })
 
 test('after the teacher has acted, the next part of the lecture keeps their cluster', async ({ page }) => {

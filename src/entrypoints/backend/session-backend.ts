@@ -363,7 +363,7 @@ export class SessionBackend {
   snapshot(nowMillis: number): Snapshot | undefined {
     const { current } = this
     if (current === null || current.frameBuilder.failure !== null) return undefined
-    return this.snapshots.takeIfDue(current, current.player.playing, nowMillis)
+    return this.snapshots.takeIfDue(current, current.player, nowMillis)
   }
 
   /** Returns a function that undoes everything after this call. */

@@ -3,12 +3,14 @@
 
 import { findLostFiles } from '../../session/history/lost-files.ts'
 import { LIMITS } from '../../session/input/limits.ts'
+import type { Player } from '../../session/playback/player.ts'
 import type { CallName } from '../../session/protocol/calls.ts'
 import { HISTORY_FILE_PREFIX } from '../../session/protocol/calls.ts'
 import type { LostFile, Snapshot } from '../../session/protocol/snapshot.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
 import type { Session } from '../../session/session.ts'
 import { serializeSession } from '../../session/share-links/write-link.ts'
+import { capturePosition } from './capture-position.ts'
 import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
 import { listOtherBranches, serializeTimelines } from './save-timelines.ts'
@@ -70,8 +72,9 @@ export class Snapshotter {
   }
 
   /** Returns undefined if no snapshot is due at `nowMillis`, which is wall-clock time. */
-  takeIfDue(openedSession: OpenedSession, isPlaying: boolean, nowMillis: number): Snapshot | undefined {
-    const { session, lesson, practice } = openedSession
+  takeIfDue(openedSession: OpenedSession, player: Player, nowMillis: number): Snapshot | undefined {
+    const { session, lesson, practice, rawOptions } = openedSession
+    const { playing: isPlaying } = player
     const { branch, cursor } = session
     const isSettingUpIncident = practice?.isSettingUp === true && practice.exercise.incident !== null
     if (session.attached !== null || isSettingUpIncident) return undefined
@@ -85,17 +88,32 @@ export class Snapshotter {
     const end = isUnscripted ? Math.max(cursor, branch.viewedUntil) : cursor
     const commandCount = branch.commands.findLastIndex(({ at }) => at <= end) + 1
     const revision = `${this.sessionCount} ${branch.id} ${commandCount}`
-    const key = JSON.stringify([revision, lessonPosition, practice?.page, isPlaying, lesson.isAnimating])
+    const walkthrough = player.isGuided && session.actions.length > 0 ? capturePosition(player) : undefined
+    // During playback, the time changes with every frame.
+    const place = [lessonPosition, practice?.page, isPlaying ? walkthrough?.command : walkthrough]
+    const key = JSON.stringify([revision, place, isPlaying, lesson.isAnimating])
     const isThrottled = (isPlaying || lesson.isAnimating) && nowMillis < this.last.nextDueMillis
     const isUpToDate = key === this.last.key && (end === this.last.end || isThrottled)
     if (isUpToDate && this.lostFiles.length === 0) return undefined
     const text = this.serialize(openedSession, end)
+    const textAtStep =
+      walkthrough && this.serialize({ ...openedSession, rawOptions: { ...rawOptions, walkthrough } }, end)
     const interval = Math.max(MIN_INTERVAL_MILLIS, (text?.length ?? 0) / CHARACTERS_PER_MILLISECOND)
     this.last = { key, end, nextDueMillis: nowMillis + interval }
     const timelines = this.getTimelines(openedSession)
     const lostFiles = this.lostFiles.splice(0)
     const isOwn = openedSession.sharedCommands === null
-    return { kind, text, timelines, lostFiles, sessionNumber: this.sessionCount, revision, isPlaying, isOwn }
+    return {
+      kind,
+      text,
+      textAtStep: textAtStep ?? undefined,
+      timelines,
+      lostFiles,
+      sessionNumber: this.sessionCount,
+      revision,
+      isPlaying,
+      isOwn,
+    }
   }
 
   /** The other timelines change far less often than the open one, so their text is reused. */

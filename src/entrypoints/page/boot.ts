@@ -40,7 +40,7 @@ import { isPracticeRoute, setRoute } from '../../ui/store/route.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView, waitForView } from '../../ui/store/view.ts'
 import { installAutomation, waitForPaint } from './automation.ts'
-import { loadAutosave, mayRestore, restoreSession } from './autosave/lazy.ts'
+import { loadAutosave, mayRestore, restoreSession, resumePresentation } from './autosave/lazy.ts'
 import { ArchitectureView, loadApplicationView } from './diagram-views.ts'
 import { installDropHandlers } from './drops.ts'
 import { loadLabComponents } from './lab-components.ts'
@@ -285,6 +285,7 @@ async function showStartPage(
 }
 
 async function openStartCluster(link: StartLink): Promise<void> {
+  if (await resumePresentation()) return
   if (link === null) await Promise.all([call('open', START_CLUSTER), call('play', {})])
   else await (await import('../../features/lessons/ui/course/link/open-link.ts')).openStartLink(link)
 }

@@ -22,6 +22,8 @@ export interface Snapshot {
    * `open` would reject it as too large.
    */
   readonly text: string | null
+  /** On the start page, a `text` that also opens the current step of the walkthrough. Undefined if none is open. */
+  readonly textAtStep: string | undefined
   /** The timelines that `text` omits, to pass to `open`. Undefined if there are none. */
   readonly timelines: string | undefined
   /** The files that were lost since the previous snapshot. */

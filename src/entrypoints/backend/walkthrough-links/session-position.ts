@@ -1,4 +1,4 @@
-// Stores the position in a walkthrough for a session link, and restores it after the link has been replayed.
+// Restores the position in a walkthrough after a session has been replayed.
 
 import { CommandError } from '../../../session/input/command-error.ts'
 import { explainPod } from '../../../session/playback/explain.ts'
@@ -8,21 +8,6 @@ import type { WalkthroughPosition } from '../../../session/share-links/write-lin
 interface PlaybackControls {
   readonly player: Player
   explain(seq: number): void
-}
-
-export function capturePosition({ follower, session }: Player): WalkthroughPosition {
-  const { command, pod, showsCreation } = follower
-  const at = session.cursor - session.bootedAt
-  const showsEveryMessage = follower.view()?.walkthrough?.story?.showsEveryMessage || undefined
-  if (command === null) return { at, showsCreation, showsEveryMessage }
-  const { walkthrough, stops } = command.outline
-  const step = stops[command.index]?.id ?? null
-  return {
-    at,
-    showsCreation,
-    showsEveryMessage,
-    command: { seq: walkthrough.seq, step, pod: pod?.uid ?? null },
-  }
 }
 
 function restoreCommand(

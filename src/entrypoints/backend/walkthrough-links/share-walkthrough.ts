@@ -6,9 +6,9 @@ import type { SharedWalkthrough, WalkthroughLink } from '../../../session/protoc
 import { START_SCENARIO } from '../../../session/protocol/walkthrough-link.ts'
 import type { Session } from '../../../session/session.ts'
 import type { WalkthroughPosition } from '../../../session/share-links/write-link.ts'
+import { capturePosition } from '../capture-position.ts'
 import { listLinkActions } from './link-sources.ts'
 import { openLink } from './open-link.ts'
-import { capturePosition } from './session-position.ts'
 import { findStepNumber, listLinkCommands, withCursorAt } from './step-numbers.ts'
 
 /** This lazy module receives the start page's cluster, because the build's first frames can't bundle the scenarios. */

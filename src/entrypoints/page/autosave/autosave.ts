@@ -1,6 +1,7 @@
 // Saves the worker's snapshots together with the page's own state, and restores them. The worker sends a snapshot before the frame
 // that shows an action, and storage is synchronous, so whatever the learner has seen survives a reload.
 
+import { resumeLecture, useLecture } from '../../../features/lessons/ui/slides/lecture.ts'
 import { isExamTask } from '../../../features/practice/ui/exercise/exam-mode.ts'
 import { useAttempt } from '../../../features/practice/ui/exercise/help-usage.ts'
 import type { OpenOptions } from '../../../session/protocol/calls.ts'
@@ -12,7 +13,7 @@ import { call, useHasRunCommand, useSnapshot } from '../../../ui/store/backend.t
 import { discardDrafts } from '../../../ui/store/editor-drafts.ts'
 import { quoteError } from '../../../ui/store/error-message.ts'
 import { useFiles } from '../../../ui/store/files.ts'
-import { useMode } from '../../../ui/store/mode.ts'
+import { setPresent, useMode } from '../../../ui/store/mode.ts'
 import { notify, showNotice } from '../../../ui/store/notices.ts'
 import { getPassedSession, isRevisit, RESUME_FRAGMENT, reloadWith } from '../../../ui/store/page-load.ts'
 import type { Route } from '../../../ui/store/route.ts'
@@ -22,6 +23,7 @@ import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.t
 import { useView } from '../../../ui/store/view.ts'
 import { offerLostFiles, useLostFiles } from './lost-files.ts'
 import { hasSameCommands, keepReplacedSession, offerReplacedSession, trackWork } from './replaced-session.ts'
+import { forgetPresentation, loadPresentation, savePresentation } from './saved-presentation.ts'
 import type { SavedSession } from './saved-sessions.ts'
 import {
   forgetAsLastLab,
@@ -96,17 +98,36 @@ async function openSavedSession({ text, timelines, isOwn }: SavedSession, exerci
  * @param exercise the files of the exercise or incident that the URL names
  */
 export async function restoreSession(exercise?: OpenOptions['exercise']): Promise<boolean> {
+  if (await resumePresentation(exercise)) return true
   const saved = takeSavedSession()
   try {
-    return saved !== null && (await reopen(saved, exercise))
+    if (saved === null || !(await reopen(saved, exercise))) return false
+    const texts = currentAutosaveTexts()
+    await announceRestored(saved.hadSourceFiles ? texts.restoredWithoutFiles : texts.restored)
+    return true
   } finally {
     // Until it has opened, the history entry has the only copy, and the user may leave at a limit of the budget.
     if (getPassedSession() !== undefined) window.history.replaceState(null, '')
   }
 }
 
+/** Returns to the slide that was on the screen before a reload, without a notice, which the audience would see. */
+export async function resumePresentation(exercise?: OpenOptions['exercise']): Promise<boolean> {
+  const saved = getPassedSession() === undefined && usesStorage() ? loadPresentation() : null
+  if (saved === null) return false
+  setPresent(true)
+  // A slide would otherwise offer to start the lecture in a cluster that is about to be replaced.
+  useLecture.setState({ isOpening: true })
+  try {
+    const isOpen = await reopen(saved.session, exercise)
+    if (isOpen) resumeLecture(saved.lecture)
+    return isOpen
+  } finally {
+    useLecture.setState({ isOpening: false })
+  }
+}
+
 async function reopen(saved: SavedSession, exercise: OpenOptions['exercise']): Promise<boolean> {
-  const texts = currentAutosaveTexts()
   const { dropScreen } = useMode.getState()
   latestSession = saved
   initialFragment = saved.initialFragment
@@ -120,13 +141,12 @@ async function reopen(saved: SavedSession, exercise: OpenOptions['exercise']): P
   } catch (error) {
     if (useView.getState().disconnectReason !== null) throw error
     useMode.setState({ dropScreen })
-    notify(texts.restoreFailed(quoteError(error)))
+    notify(currentAutosaveTexts().restoreFailed(quoteError(error)))
     return false
   }
   wasRestored = true
   offerLostFiles(saved.lostFiles)
   if (saved.isPlaying && exercise === undefined) await call('play', {})
-  await announceRestored(saved.hadSourceFiles ? texts.restoredWithoutFiles : texts.restored)
   return true
 }
 
@@ -176,8 +196,15 @@ const toSavedSession = (snapshot: Snapshot, text: string, isUnchanged: boolean):
   attempt: useAttempt.getState(),
 })
 
+/** A walkthrough waits at its step for the presenter, even if the reload has interrupted an animation. */
+const toSlideSession = (session: SavedSession, { textAtStep }: Snapshot): SavedSession =>
+  textAtStep === undefined ? session : { ...session, text: textAtStep, isPlaying: false }
+
 function save(): void {
   const { snapshot } = useSnapshot.getState()
+  // The session and the lecture don't match until the next part has been set up.
+  const keepsSlide = useLecture.getState().isOpening
+  if (usesStorage() && !keepsSlide) forgetPresentation()
   if (snapshot === null || isSuspended()) return
   if (snapshot.text === null) {
     if (!hasUnsavedWork) notify(currentAutosaveTexts().tooLarge)
@@ -201,6 +228,7 @@ function save(): void {
   trackWork(isWorthSaving ? session : null, isReplacement)
   if (isWorthSaving) hasUnsavedWork = !saveSession(session, holdsLab())
   else forgetSession()
+  if (useMode.getState().present && !keepsSlide) savePresentation(toSlideSession(session, snapshot))
 }
 
 /** Returns the saved session that this page load has replaced, if any. */
@@ -233,9 +261,9 @@ export function startAutosave(openedRevision?: string): void {
   }
   saveFirstSnapshot()
   useSnapshot.subscribe(({ snapshot }) => offerLostFiles(snapshot?.lostFiles ?? []))
-  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt]) store.subscribe(save)
-  useMode.subscribe((_, previous) => {
-    if (showsOtherContent(previous)) save()
+  for (const store of [useSnapshot, useLostFiles, useFiles, useAttempt, useLecture]) store.subscribe(save)
+  useMode.subscribe(({ present }, previous) => {
+    if (showsOtherContent(previous) || present !== previous.present) save()
   })
   useRoute.subscribe((_, previous) => followRoute(previous.route))
   // The URL may have changed since the last snapshot.

@@ -2,12 +2,22 @@
 
 import type { FolderFiles } from '../../../session/protocol/calls.ts'
 import { getPassedSession, isRevisit, RESUME_FRAGMENT } from '../../../ui/store/page-load.ts'
+import { readStored } from '../../../ui/store/storage.ts'
+
+/** The sessionStorage key of the slide that this tab is presenting. */
+export const PRESENTATION_KEY = 'vitrine.presentation'
 
 export const loadAutosave = () => import('./index.ts')
 
 /** Returns false for a fresh visit, which always starts from its URL. */
 export const mayRestore = (): boolean =>
   isRevisit() || getPassedSession() !== undefined || window.location.hash === RESUME_FRAGMENT
+
+/** Resolves with false unless a reload has interrupted a presentation, which is then open again. */
+export async function resumePresentation(): Promise<boolean> {
+  if (!isRevisit() || readStored(PRESENTATION_KEY, 'sessionStorage') === null) return false
+  return (await loadAutosave()).resumePresentation()
+}
 
 export const restoreSession = async (exercise?: FolderFiles): Promise<boolean> =>
   (await loadAutosave()).restoreSession(exercise)

@@ -62,7 +62,7 @@ const isStringPair = (value: unknown): value is readonly [string, string] =>
 const isLostFile = (value: unknown): value is LostFile =>
   isJsonObject(value) && isString(value.path) && isString(value.text) && isString(value.machine ?? '')
 
-function readJson(key: unknown): unknown {
+export function readJson(key: unknown): unknown {
   try {
     return isString(key) ? JSON.parse(readStored(key, AREA) ?? 'null') : null
   } catch {
@@ -124,7 +124,8 @@ function writeIndex(index: readonly IndexEntry[]): boolean {
 /** Switching the language changes the URL, but not the page that it names. */
 const ignoreLanguage = (url: string): string => url.replace(/([?&]lang=)[^&#]*/, '$1')
 
-const isThisPage = (url: string): boolean => ignoreLanguage(url) === ignoreLanguage(window.location.href)
+export const isThisPage = (url: string): boolean =>
+  ignoreLanguage(url) === ignoreLanguage(window.location.href)
 
 const isOtherPage = ([url, key]: IndexEntry): boolean => !isThisPage(url) && key !== currentKey
 

@@ -3,7 +3,8 @@
 
 import { useEffect } from 'react'
 import { LinkButton } from '../../../features/lessons/ui/course/link/link-button.tsx'
-import { useLecture, useOffers } from '../../../features/lessons/ui/slides/offers.ts'
+import { useLecture } from '../../../features/lessons/ui/slides/lecture.ts'
+import { useOffers } from '../../../features/lessons/ui/slides/offers.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { Sentence } from '../../../ui/design/sentence.tsx'
 import { useRoundedDurationFormatter } from '../../../ui/design/time-formatters.ts'

@@ -3,7 +3,6 @@
 // catalog and plays in a fresh cluster, exactly as rehearsed, unless that would discard something that the teacher did.
 
 import { useEffect } from 'react'
-import { create } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 import { LIST_WATCH_STEP } from '../../../../session/protocol/creation-steps.ts'
 import type { TimelineMarker } from '../../../../session/protocol/frame.ts'
@@ -14,7 +13,6 @@ import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { slideTexts } from '../../../../ui/page/slide/texts.ts'
 import { call, request } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
-import { useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { useIsPage } from '../../../../ui/store/route.ts'
 import { useSettings } from '../../../../ui/store/settings.ts'
@@ -32,21 +30,8 @@ import {
   setAskedQuestion,
   startAction,
 } from '../course/start-cluster.ts'
-
-/** The lecture ends with the scheduler. The parts after it are extras. */
-const PARTS = [
-  'create-pod',
-  'node-loses-power',
-  'etcd-leader-fails',
-  'etcd-loses-quorum',
-  'scheduler-stops',
-  'roll-out',
-  'delete-pod',
-  'scale-up',
-  'drain-node',
-] as const satisfies readonly (QuestionId | 'create-pod')[]
-
-type PartId = (typeof PARTS)[number]
+import type { Lecture, PartId } from './lecture.ts'
+import { PARTS, useLecture } from './lecture.ts'
 
 export interface Offer {
   readonly id: PartId
@@ -68,33 +53,6 @@ const ACTION_BY_PART: Partial<Record<PartId, StartAction>> = {
   'etcd-leader-fails': 'etcd',
   'etcd-loses-quorum': 'etcd',
 }
-
-interface Lecture {
-  /** The latest part comes last. */
-  readonly shownIds: readonly PartId[]
-  /** The actions with which the lecture has set up the present cluster. */
-  readonly ownActions: readonly string[]
-  /** True while a fresh cluster is being set up. */
-  readonly isOpening: boolean
-  /** The slide that introduces the components before the first part, or -1 for the opening slide. */
-  readonly componentIndex: number
-}
-
-export const useLecture = create<Lecture>(() => ({
-  shownIds: [],
-  ownActions: [],
-  isOpening: false,
-  componentIndex: -1,
-}))
-
-// Presenting a cluster that has been reset, for example after a rehearsal, begins the lecture again.
-useMode.subscribe(({ present }, previous) => {
-  if (present && !previous.present) useLecture.setState({ componentIndex: -1 })
-})
-useView.subscribe(({ timeline }, previous) => {
-  const wasReset = timeline.markers.length === 0 && previous.timeline.markers.length > 0
-  if (wasReset && !useLecture.getState().isOpening) useLecture.setState({ shownIds: [] })
-})
 
 const markShown = (id: PartId): void =>
   useLecture.setState(({ shownIds }) => ({ shownIds: [...shownIds.filter((other) => other !== id), id] }))

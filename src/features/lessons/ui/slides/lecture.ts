@@ -1,0 +1,58 @@
+// The parts of the lecture, and how far the presenter has come. `offers.ts` plays them.
+
+import { create } from 'zustand'
+import { isJsonObject, isStringArray } from '../../../../simulator/json.ts'
+import type { QuestionId } from '../../../../ui/course/what-happens/catalog.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
+import { useView } from '../../../../ui/store/view.ts'
+
+/** The lecture ends with the scheduler. The parts after it are extras. */
+export const PARTS = [
+  'create-pod',
+  'node-loses-power',
+  'etcd-leader-fails',
+  'etcd-loses-quorum',
+  'scheduler-stops',
+  'roll-out',
+  'delete-pod',
+  'scale-up',
+  'drain-node',
+] as const satisfies readonly (QuestionId | 'create-pod')[]
+
+export type PartId = (typeof PARTS)[number]
+
+export interface Lecture {
+  /** The latest part comes last. */
+  readonly shownIds: readonly PartId[]
+  /** The actions with which the lecture has set up the present cluster. */
+  readonly ownActions: readonly string[]
+  /** True while a fresh cluster is being set up. */
+  readonly isOpening: boolean
+  /** The slide that introduces the components before the first part, or -1 for the opening slide. */
+  readonly componentIndex: number
+}
+
+export const useLecture = create<Lecture>(() => ({
+  shownIds: [],
+  ownActions: [],
+  isOpening: false,
+  componentIndex: -1,
+}))
+
+// Presenting a cluster that has been reset, for example after a rehearsal, begins the lecture again.
+useMode.subscribe(({ present }, previous) => {
+  if (present && !previous.present) useLecture.setState({ componentIndex: -1 })
+})
+useView.subscribe(({ timeline }, previous) => {
+  const wasReset = timeline.markers.length === 0 && previous.timeline.markers.length > 0
+  if (wasReset && !useLecture.getState().isOpening) useLecture.setState({ shownIds: [] })
+})
+
+/** Continues from a stored state of `useLecture`. Does nothing if `saved` isn't one. */
+export function resumeLecture(saved: unknown): void {
+  if (!isJsonObject(saved)) return
+  const { shownIds, ownActions, componentIndex } = saved
+  if (!isStringArray(shownIds) || !isStringArray(ownActions) || typeof componentIndex !== 'number') return
+  const knownIds = shownIds.flatMap((id) => PARTS.filter((part) => part === id))
+  useLecture.setState({ shownIds: knownIds, ownActions, componentIndex })
+}
