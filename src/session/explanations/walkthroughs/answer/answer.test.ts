@@ -7,6 +7,7 @@ import { advance } from '../../../testing/walkthrough-checker/drive-branch.ts'
 import { prepareApplications } from '../../../testing/walkthrough-checker/sequences.ts'
 import { analyze } from '../commands/analysis.ts'
 import { buildAnswer } from './index.ts'
+import { nameService } from './phrases.ts'
 
 /** Deployment `alpha` has two replicas and a Service, which receives requests. */
 const getCluster = shareInSuite(() => {
@@ -43,6 +44,12 @@ function readAnswer(branch: Branch, seq: number) {
 const DELETE_POD = 'kubectl delete $(kubectl get pods -l app=alpha -o name | head -n 1)'
 const DENY_ALL = `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}' | kubectl apply -f -`
 const PINNED_POD = `kubectl label node node-1 disk=ssd; kubectl run db --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`
+const bindVolume = (name: string, policy: string): string => {
+  const spec = `accessModes: [ReadWriteOnce], storageClassName: ${name}`
+  const volume = `{apiVersion: v1, kind: PersistentVolume, metadata: {name: ${name}}, spec: {${spec}, capacity: {storage: 1Gi}, hostPath: {path: /tmp/${name}}, persistentVolumeReclaimPolicy: ${policy}}}`
+  const claim = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {${spec}, resources: {requests: {storage: 1Gi}}}}`
+  return `echo '${volume}' | kubectl apply -f -; echo '${claim}' | kubectl apply -f -`
+}
 const ABSENT = /^$/
 
 test.each<[readonly string[], number, Record<string, RegExp>]>([
@@ -119,4 +126,18 @@ test('a subject isn’t blamed for what follows the next change', () => {
   const answer = readAnswer(branch, seq)
   expect(answer).not.toHaveProperty('problem')
   expect(answer.heading).not.toContain('fail')
+})
+
+test('volumes with different reclaim policies are told apart', () => {
+  const branch = getCluster().copy()
+  for (const line of [bindVolume('kept', 'Retain'), bindVolume('scratch', 'Delete')]) perform(branch, line, 5)
+  expect(readAnswer(branch, perform(branch, 'kubectl delete pvc --all', 10))).toMatchObject({
+    changed: expect.stringMatching(
+      /kept is gone, but the data is kept.*scratch is gone, along with the data/,
+    ),
+  })
+})
+
+test('a container on the Docker host isn’t called a Service', () => {
+  expect(['default/web', 'docker-host/web'].map(nameService)).toEqual(['Service web', 'web'])
 })
