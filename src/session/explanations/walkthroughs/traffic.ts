@@ -11,6 +11,8 @@ import type { PowerChange } from './trace/trace-index.ts'
 const HEALTH_CHECK_MICROS = seconds(15)
 /** A request that is still waiting for its timeout was sent within this time. */
 const RECENT_SECONDS = 4
+/** This long after a Pod has become ready, every node routes to it, and the earlier failures aren't recent. */
+const RECOVERY_MICROS = seconds(8)
 
 export interface Routes {
   /** The number of running Pods to which the nodes' rules forward requests. */
@@ -60,6 +62,17 @@ const countRequests = (traffic: ServiceTraffic | undefined): number =>
 
 const isFailingAt = (traffic: ServiceTraffic | undefined, at: number): boolean =>
   traffic?.seconds.some(({ second, lost }) => lost > 0 && second >= at / seconds(1) - RECENT_SECONDS) === true
+
+/** If requests were still failing when a Pod became ready, returns the time by which they show that it serves them. */
+export function findRecoveryTime(
+  service: string,
+  readyAt: number | undefined,
+  { index: { branch } }: Context,
+): number | undefined {
+  if (readyAt === undefined) return undefined
+  const { services } = branch.projections.serviceRequests.at(branch.lengthAt(readyAt))
+  return isFailingAt(services[service], readyAt) ? readyAt + RECOVERY_MICROS : undefined
+}
 
 /**
  * Returns null if nothing sends requests to the Service, or if it has been deleted.

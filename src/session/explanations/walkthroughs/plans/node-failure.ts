@@ -38,7 +38,7 @@ import {
   getPreviousVersionTime,
   getValueAt,
 } from '../trace/tracked-object.ts'
-import { findRoutes, measureTraffic } from '../traffic.ts'
+import { findRecoveryTime, findRoutes, measureTraffic } from '../traffic.ts'
 import { chooseAffectedPod, isReplacedAfterEviction, listNodePods } from './affected-pod.ts'
 import type { ServiceSlice } from './endpoints.ts'
 import { findServiceSlice, listsAsReady, planEndpointRound } from './endpoints.ts'
@@ -101,13 +101,15 @@ export function planNodeFailure(change: PowerChange, context: Context): Plan | n
     replacementDeletion?.at ?? workload?.deletedAt ?? node.deletedAt,
   )
   const reportedAt = rounds.find(({ id }) => id === 'report')?.steps[0]?.event?.at
+  const countedAt = findCountUpdate(replacement?.owner ?? replacement?.workload, reportedAt, context.now)
+  const recoveredAt = failure.endpoint && findRecoveryTime(failure.endpoint.service, reportedAt, context)
   return {
     kind: 'node-failure',
     host: change.host,
     startedAt: change.at,
     rounds,
     canceledAt: canceledAt <= context.now ? canceledAt : undefined,
-    settledAt: findCountUpdate(replacement?.owner ?? replacement?.workload, reportedAt, context.now),
+    settledAt: Math.max(countedAt ?? 0, recoveredAt ?? 0),
     affectedPod: pod,
     creation: deletion && replacement,
     explainResult: () => ({ ...explainResult(failure, replacement, context), hosts: [change.host] }),
