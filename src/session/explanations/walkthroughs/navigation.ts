@@ -39,10 +39,12 @@ export function searchAhead(follower: Follower, find: (snapshot: Snapshot) => nu
 /** Returns the time at which the walkthrough that has the focus ends, or is blocked. */
 function findAnswerTime(follower: Follower): number {
   const [focus] = follower.snapshotAt(follower.session.cursor).walkthroughs
-  return searchAhead(follower, ({ walkthroughs, context: { now } }) => {
+  return searchAhead(follower, ({ walkthroughs, context: { now, powerChanges } }) => {
     const progress = walkthroughs.find(({ id }) => id === focus?.id)
     if (progress?.status === 'running') return undefined
-    return (progress?.status === 'outage' ? progress.current?.beginsAt : progress?.overAt) ?? now
+    if (progress?.status !== 'outage') return progress?.overAt ?? now
+    // An outage goes on, so its answer includes the machines that were switched during it.
+    return Math.max(progress.current?.beginsAt ?? now, powerChanges.at(-1)?.at ?? 0)
   })
 }
 

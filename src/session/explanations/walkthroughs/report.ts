@@ -65,15 +65,17 @@ export function findLatestSubject({ branch, cursor }: Position): number {
 
 /**
  * A node's plan follows only one of its Pods, so the general answer replaces its result. The other plans know best what
- * became of the control plane, and keep their heading.
+ * became of the control plane, and keep their heading. It follows the cursor, so it can outlast the general
+ * facts.
  */
 function mergeAnswers(
   kind: WalkthroughView['kind'],
   { heading, detail }: Pick<Explanation, 'heading' | 'detail'>,
-  general: Answer,
+  general: TimedAnswer,
 ): Answer {
   if (kind === 'node-failure') return { heading: general.heading, facts: general.facts }
-  return { heading, facts: general.facts.length > 0 ? general.facts : [{ kind: 'changed', text: detail }] }
+  const hasFacts = general.facts.length > 0 && !general.isSuperseded
+  return { heading, facts: hasFacts ? general.facts : [{ kind: 'changed', text: detail }] }
 }
 
 /** Adds the answer to the walkthrough of a power switch that has reached it. */

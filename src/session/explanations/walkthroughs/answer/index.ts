@@ -44,6 +44,8 @@ import { describeWorkloads } from './workloads.ts'
 export interface TimedAnswer extends AnswerView {
   /** The moment that the answer describes, and that the page shows with it. It is at least `Analysis.lastEffectAt`. */
   readonly at: number
+  /** True if the user has changed something since `at`, so that the facts no longer describe the present. */
+  readonly isSuperseded: boolean
   /** The powered-off machine or the active fault that is the root cause of the answer's problem. */
   readonly repair: { readonly host: string } | { readonly faultId: string } | null
   /** What to offer if there is no such repair. */
@@ -194,6 +196,7 @@ export function buildAnswer(analysis: Analysis): TimedAnswer {
   const hasChart = (outcome === 'done' || outcome === 'running') && !isBroken && !isOnMachine
   return {
     at: after.view.now,
+    isSuperseded: after === comparison.undisturbed && comparison.limit < analysis.until,
     heading: byImportance.find((statement) => statement?.heading !== undefined)?.heading ?? fallback,
     facts: FACT_KINDS.flatMap((kind) => {
       const fact = joinSentences(

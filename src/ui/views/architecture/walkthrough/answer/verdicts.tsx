@@ -23,8 +23,14 @@ const useShownProgress = create<{ readonly progress: Progress }>(() => ({
   progress: { attempts: [], isDone: false },
 }))
 
-export const Verdicts = ({ isCopy, children }: Props) =>
-  isCopy ? <CopiedVerdicts /> : <LiveVerdicts>{children}</LiveVerdicts>
+/** An outage's answer stays open while the user switches other machines, and each change repeats the attempts. */
+export function Verdicts({ isCopy, children }: Props) {
+  const latestChange = useView(
+    ({ timeline, clock }) =>
+      timeline.markers.findLast(({ at, isReadOnly }) => at <= clock.now && isReadOnly !== true)?.seq,
+  )
+  return isCopy ? <CopiedVerdicts /> : <LiveVerdicts key={latestChange}>{children}</LiveVerdicts>
+}
 
 const CopiedVerdicts = () => <VerdictList {...useShownProgress(({ progress }) => progress)} />
 
