@@ -48,3 +48,37 @@ test('mentions a replacement that is Terminating itself', async () => {
   )
   expect(detail).toMatch(/Pod shop-\S+, created in the meantime, is Terminating/)
 })
+
+test('if the only Pod was on the node, its failure ends once requests succeed again', async () => {
+  const { heading } = await openAnswer(run('kubectl scale deployment shop --replicas=1'), {
+    type: 'off',
+    value: 'node-1',
+  })
+  expect(heading).toMatch(/^A new Pod on node-\d took over/)
+})
+
+test('the answer to an outage follows a node that fails during it', async () => {
+  const page = new TestBackend()
+  await page.call('openWalkthrough', { actions: [{ type: 'off', value: 'control-plane-1' }], step: 'end' })
+  await page.call('follow', { restMillis: 1_200 })
+  const { session } = page.backend
+  const readAnswer = () => JSON.stringify(page.backend.frame()!.architecture!.walkthrough!.story!.answer)
+  expect(readAnswer()).toContain('keep working')
+  await page.call('fault', { fault: 'host-down', target: 'node-1' })
+  await page.call('seek', { at: session.cursor + 8_000_000 })
+  expect(readAnswer()).not.toMatch(/keep working|No request/)
+  await page.call('seek', { step: 'answer' })
+  expect(session.branch.diagram.at(session.length).hosts.get('node-1')?.up).toBe(false)
+})
+
+test('a command that is typed during another one’s first step is compared with that one’s result', async () => {
+  const page = new TestBackend()
+  await page.call('open', { scenario: 'shop', free: true })
+  await page.call('follow', { restMillis: 1_200 })
+  for (const line of ['set image deployment/shop *=nginx:missing', 'rollout undo deployment/shop'])
+    await page.call('kubectl', { line, follow: true })
+  await page.call('seek', { step: 'answer' })
+  const { heading, detail } = page.backend.frame()!.architecture!.walkthrough!.caption
+  expect(heading.en).toBe('Deployment shop is back on httpd:2.4')
+  expect(detail.en).not.toContain('0 Pods')
+})

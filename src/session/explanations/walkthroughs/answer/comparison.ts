@@ -84,7 +84,9 @@ export function compare(analysis: Analysis): Comparison {
   const { branch, origin, tree, later, lastEffectAt } = analysis
   const event = branch.recording.find(origin.seq)
   const fault = event?.type === 'fault' ? (event as Recorded<'fault'>) : null
-  const before = new Snapshot(branch, origin.at, branch.recording.indexOf(origin.seq))
+  // An earlier command may still write between a line's start and its first change.
+  const start = origin.firstChange ?? origin
+  const before = new Snapshot(branch, start.at, branch.recording.indexOf(start.seq))
   const after = new Snapshot(branch, lastEffectAt)
   const limit = findLimit(analysis)
   const effects = [tree, ...later.map((next) => next.tree)].flatMap(({ major }) => major)

@@ -154,9 +154,9 @@ const describeRollout: Rule = (change, comparison) => {
         : `${duration['zh-CN']}后，${name} 全部换成${version['zh-CN']}`,
     ),
     text: joinSentences(
-      replaced,
+      removed.length === 0 ? null : replaced,
       compose(
-        `It has ${ready}/${desired} Pods ready on ${version.en}${revision > 0 && !version.en.startsWith('revision') ? `, which is revision ${revision}` : ''}.`,
+        `${removed.length === 0 ? name : 'It'} has ${ready}/${desired} Pods ready on ${version.en}${revision > 0 && !version.en.startsWith('revision') ? `, which is revision ${revision}` : ''}.`,
         `${ready}/${desired} 个 Pod 就绪，使用${version['zh-CN']}${revision > 0 && !version.en.startsWith('revision') ? `（修订版本 ${revision}）` : ''}。`,
       ),
     ),
