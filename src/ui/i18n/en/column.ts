@@ -35,7 +35,7 @@ export const column = {
     title: 'What still works?',
     trying: 'Trying seven operations on copies of the cluster…',
     about:
-      'Each attempt runs on a copy of the cluster for up to 30 simulated seconds. Your cluster is unchanged.',
+      'Each attempt runs on a copy of the cluster for up to 30 simulated seconds, and its Pods request no resources. Your cluster is unchanged.',
     results: { works: 'works', partly: 'partly works', fails: 'fails', untried: 'can’t be tried' },
     names: {
       serve: 'Serving requests',

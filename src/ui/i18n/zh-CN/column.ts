@@ -39,7 +39,8 @@ export const column: Texts<typeof english> = {
   whatWorks: {
     title: '哪些功能还正常？',
     trying: '正在克隆的集群上尝试七项操作……',
-    about: '各项尝试都在克隆的集群上进行，最多等待 30 秒（模拟时间）。你的集群不受影响。',
+    about:
+      '各项尝试都在克隆的集群上进行，最多等待 30 秒（模拟时间），所建的 Pod 不设资源请求。你的集群不受影响。',
     results: { works: '正常', partly: '部分正常', fails: '失败', untried: '无法尝试' },
     names: {
       serve: '响应请求',
