@@ -218,6 +218,17 @@ test('a stopped scheduler ends with what still works, and with its repair', asyn
   await expect(getCaption(page)).toContainText('You started')
 })
 
+test('during an outage, the attempts are repeated when a node fails', async ({ page }) => {
+  await page.goto('./?lang=en&off=control-plane-1&step=end')
+  const restart = page.getByRole('listitem').filter({ hasText: 'Restarting a container' })
+  await expect(restart).toHaveAttribute('data-result', 'works', { timeout: 90_000 })
+  for (const node of ['node-1', 'node-2', 'node-3'])
+    await new VitrinePage(page, 'en').powerSwitch(node).click()
+  const serve = page.getByRole('listitem').filter({ hasText: 'Serving requests' })
+  await expect(serve).toHaveAttribute('data-result', 'fails', { timeout: 90_000 })
+  await expect(page.getByRole('region', { name: 'Answer' })).not.toContainText('keep working')
+})
+
 test('a rollout’s answer draws its Pods, and leads on to a broken image and its repair', async ({ page }) => {
   await page.goto('./?lang=en&step=end&run=kubectl set image deployment/shop shop=httpd:2.4-alpine')
   const chart = page.getByRole('region', { name: 'Answer' }).getByRole('img')
