@@ -38,10 +38,13 @@ const countRequests = (traffic: ServiceTraffic | undefined): number =>
 
 /** Leaves out a Service whose requests fail for a reason that has nothing to do with the subject. */
 export function listTrafficChanges(comparison: Comparison): readonly TrafficChange[] {
-  const { before, undisturbed, subjects, isOnMachine } = comparison
+  const { analysis, before, undisturbed, subjects, isOnMachine } = comparison
+  const { branch, origin } = analysis
+  // Requests are counted from the walkthrough's start, which can be a little earlier than `before`.
+  const atStart = branch.projections.serviceRequests.at(branch.recording.indexOf(origin.seq))
   return Object.entries(undisturbed.view.serviceRequests.services).flatMap(([service, traffic]) => {
     if (traffic.perSecond === 0) return []
-    const earlier = before.view.serviceRequests.services[service]
+    const earlier = atStart.services[service]
     const [previous, current] = [readHealth(before, service), readHealth(undisturbed, service)]
     const failed = traffic.lost - (earlier?.lost ?? 0)
     const subject = `Service/${service}`
