@@ -3,6 +3,8 @@
 
 /** The sessionStorage key with the id of this tab's most recent lab. */
 export const LAST_LAB_KEY = 'vitrine.last-lab'
+/** The sessionStorage key of the slide that this tab is presenting. */
+export const PRESENTATION_KEY = 'vitrine.presentation'
 /** The URL fragment that resumes this tab's most recent lab. */
 export const RESUME_FRAGMENT = '#resume'
 

@@ -1,11 +1,13 @@
 // Loads the autosave code, which a lesson's first frame doesn't need.
 
 import type { FolderFiles } from '../../../session/protocol/calls.ts'
-import { getPassedSession, isRevisit, RESUME_FRAGMENT } from '../../../ui/store/page-load.ts'
+import {
+  getPassedSession,
+  isRevisit,
+  PRESENTATION_KEY,
+  RESUME_FRAGMENT,
+} from '../../../ui/store/page-load.ts'
 import { readStored } from '../../../ui/store/storage.ts'
-
-/** The sessionStorage key of the slide that this tab is presenting. */
-export const PRESENTATION_KEY = 'vitrine.presentation'
 
 export const loadAutosave = () => import('./index.ts')
 

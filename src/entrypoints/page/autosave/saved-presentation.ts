@@ -3,9 +3,8 @@
 
 import { useLecture } from '../../../features/lessons/ui/slides/lecture.ts'
 import { isJsonObject } from '../../../simulator/json.ts'
-import { isRevisit } from '../../../ui/store/page-load.ts'
+import { isRevisit, PRESENTATION_KEY } from '../../../ui/store/page-load.ts'
 import { removeStored, writeStored } from '../../../ui/store/storage.ts'
-import { PRESENTATION_KEY } from './lazy.ts'
 import type { SavedSession } from './saved-sessions.ts'
 import { isThisPage, parseSession, readJson } from './saved-sessions.ts'
 
