@@ -69,7 +69,8 @@ export function findRecoveryTime(
   readyAt: number | undefined,
   { index: { branch } }: Context,
 ): number | undefined {
-  if (readyAt === undefined) return undefined
+  // A lesson's script has its own words for the result, and needn't wait for an answer.
+  if (readyAt === undefined || !branch.hasLeftScript) return undefined
   const { services } = branch.projections.serviceRequests.at(branch.lengthAt(readyAt))
   return isFailingAt(services[service], readyAt) ? readyAt + RECOVERY_MICROS : undefined
 }
