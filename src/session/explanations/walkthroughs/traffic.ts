@@ -70,7 +70,8 @@ export function findRecoveryTime(
   { index: { branch } }: Context,
 ): number | undefined {
   // A lesson's script has its own words for the result, and needn't wait for an answer.
-  if (readyAt === undefined || !branch.hasLeftScript) return undefined
+  const isScripted = branch.commands.every(({ scripted }) => scripted)
+  if (readyAt === undefined || isScripted) return undefined
   const { services } = branch.projections.serviceRequests.at(branch.lengthAt(readyAt))
   return isFailingAt(services[service], readyAt) ? readyAt + RECOVERY_MICROS : undefined
 }
