@@ -27,7 +27,7 @@ const useShownProgress = create<{ readonly progress: Progress }>(() => ({
 export function Verdicts({ isCopy, children }: Props) {
   const latestChange = useView(
     ({ timeline, clock }) =>
-      timeline.markers.findLast(({ at, isReadOnly }) => at <= clock.now && isReadOnly !== true)?.seq,
+      timeline.markers.findLast(({ at, isReadOnly }) => at <= clock.now && isReadOnly !== true)?.at,
   )
   return isCopy ? <CopiedVerdicts /> : <LiveVerdicts key={latestChange}>{children}</LiveVerdicts>
 }
