@@ -215,7 +215,9 @@ test('a reload returns to the slide of a lesson, and keeps what the presenter ha
   await expect(lecture.slideButton).toHaveText('Next')
   await page.keyboard.type('kubectl scale deployment shop --replicas=4\n')
   await expect(lecture.slideButton).toHaveText(lecture.texts.kubectl.whatHappened)
-  await press(lecture, 'PageDown')
+  // Until the walkthrough opens, the heading changes with the clock.
+  await page.keyboard.press('PageDown')
+  await expect(lecture.slideHeading).toContainText('$ kubectl scale')
   await press(lecture, 'PageDown')
   await expectSlideAfterReload(lecture)
   expect((await pageDownUntil(lecture, /Create a Pod/)).join()).toContain('4')
