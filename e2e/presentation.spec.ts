@@ -220,7 +220,7 @@ test('a reload returns to the slide of a lesson, and keeps what the presenter ha
   await expect(lecture.slideHeading).toContainText('$ kubectl scale')
   await press(lecture, 'PageDown')
   await expectSlideAfterReload(lecture)
-  expect((await pageDownUntil(lecture, /Create a Pod/)).join()).toContain('4')
+  expect((await pageDownUntil(lecture, /Create a Pod/)).join()).toContain('4/4 Pods ready')
 })
 
 test('after the teacher has acted, the next part of the lecture keeps their cluster', async ({ page }) => {
