@@ -65,8 +65,8 @@ export function findLatestSubject({ branch, cursor }: Position): number {
 
 /**
  * A node's plan follows only one of its Pods, so the general answer replaces its result. The other plans know best what
- * became of the control plane, and keep their heading. It follows the cursor, so it can outlast the general
- * facts.
+ * became of the control plane, and keep their heading. That heading describes the present, so facts that a later
+ * change has superseded are left out.
  */
 function mergeAnswers(
   kind: WalkthroughView['kind'],

@@ -63,7 +63,7 @@ const countRequests = (traffic: ServiceTraffic | undefined): number =>
 const isFailingAt = (traffic: ServiceTraffic | undefined, at: number): boolean =>
   traffic?.seconds.some(({ second, lost }) => lost > 0 && second >= at / seconds(1) - RECENT_SECONDS) === true
 
-/** If requests were still failing when a Pod became ready, returns the time by which they show that it serves them. */
+/** If requests were still failing when a Pod became ready, returns the time by which they should succeed again. */
 export function findRecoveryTime(
   service: string,
   readyAt: number | undefined,
