@@ -3,7 +3,7 @@
 
 import type { CallArguments, CallName, CallResult } from '../../session/protocol/calls.ts'
 import type { ComparisonReport } from '../../session/protocol/comparison.ts'
-import type { OutputView, Position, PositionInput } from '../../session/protocol/page-api.ts'
+import type { Direction, OutputView, Position, PositionInput } from '../../session/protocol/page-api.ts'
 import type { CommandView } from '../../session/protocol/views.ts'
 import { buildProgressReport } from '../../ui/course/learning-path/progress.ts'
 import { syncProgress } from '../../ui/course/learning-path/progress-store.ts'
@@ -117,6 +117,15 @@ async function stepExperiment(direction: 'goOn' | 'goBack'): Promise<boolean> {
   return pressClicker(direction)
 }
 
+/** Steps a walkthrough forward or back. Returns false in a lesson, which has its own steps. */
+async function stepWalkthrough(direction: Direction): Promise<boolean> {
+  if (useView.getState().lesson !== null) return false
+  const { canStep } = await import('../../ui/views/architecture/walkthrough/navigation.ts')
+  if (!canStep(useView.getState(), direction)) return false
+  await call('stepWalkthrough', direction)
+  return true
+}
+
 async function skipReview(): Promise<void> {
   const { endReview } = await import('../../features/lessons/ui/review/review-session.ts')
   endReview()
@@ -166,14 +175,16 @@ export function installAutomation(
     next: async (...extraArgs: unknown[]) => {
       assertScenarioOpen()
       if (useMode.getState().review) await skipReview()
-      else if (!(await stepExperiment('goOn')))
+      else if (!(await stepExperiment('goOn')) && !(await stepWalkthrough(1)))
         await advanceLessonAndWait(...(extraArgs as CallArguments<'next'>))
       await waitForPaint()
     },
     back: async (...extraArgs: unknown[]) => {
+      assertScenarioOpen()
       if (await stepExperiment('goBack')) return waitForPaint()
-      await callAndPaint('back', ...extraArgs)
+      if (!(await stepWalkthrough(-1))) await call('back', ...(extraArgs as CallArguments<'back'>))
       select(null)
+      await waitForPaint()
     },
     shell: async (line, ...extraArgs: unknown[]) => {
       // Forward invalid arguments so that the backend reports the error.

@@ -166,9 +166,9 @@ export interface VitrineApi {
   seek(position: PositionInput): Promise<void>
   play(speed?: number): Promise<void>
   pause(): Promise<void>
-  /** Acts like a lesson's Next button. Resolves when the next text is shown. */
+  /** Acts like the Next button of a lesson or a walkthrough. Resolves when the next text is shown. */
   next(): Promise<void>
-  /** Returns to the previous lesson step's text. */
+  /** Returns to the previous step of a lesson or a walkthrough. */
   back(): Promise<void>
   /**
    * Types a line into the terminal. Resolves when its effects have been played back and the prompt has
