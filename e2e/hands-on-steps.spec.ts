@@ -190,7 +190,9 @@ test('a wrong value in a challenge’s placeholder shows feedback and restores t
   const { terminalInput } = await open({ query: { scenario: 'why-kubernetes', task: 'five-copies' } })
   await expect(terminalInput).toHaveValue(/--replicas=_$/)
   await page.keyboard.type('4\n')
-  await expect(page.locator('.command-advice')).toContainText(/You entered 4.*Expected: 5 shop Pods/)
+  await expect(page.locator('.command-advice')).toContainText(
+    /4 doesn’t reach the goal yet.*Expected: 5 shop Pods/,
+  )
   await expect(terminalInput).toHaveValue(/--replicas=_$/)
   await page.keyboard.type('6\n')
   await expect(page.locator('.task')).toHaveAttribute('data-outcome', 'reached')
