@@ -343,12 +343,17 @@ export class SessionBackend {
 
   /** Uses idle time to simulate a story or the lesson ahead. Returns true when there is nothing left to do. */
   simulateAhead(shouldYield: () => boolean): boolean {
-    if (this.current === null || this.playing) return true
+    if (this.current === null || this.playing || this.current.frameBuilder.failure !== null) return true
     const { follower } = this.controls.player
     const playhead = follower.playhead ?? (follower.options && follower.findNodeStory())
     if (playhead === null || playhead.outline.isFinal)
       return this.current.lesson.presimulateNextStep(shouldYield)
-    playhead.lookAheadUntil('isFinal', shouldYield)
+    try {
+      playhead.lookAheadUntil('isFinal', shouldYield)
+    } catch (error) {
+      if (!(error instanceof SimulationFailure)) throw error
+      this.recordFailure(error)
+    }
     return false
   }
 

@@ -377,7 +377,8 @@ export class Playhead {
   private grow(lookAhead: () => void): void {
     const { outline: previous, isOver } = this
     lookAhead()
-    if (this.lookAhead.walkthrough === previous.walkthrough) return
+    const { walkthrough, certainty } = this.lookAhead
+    if (walkthrough === previous.walkthrough && (certainty === 'final') === previous.isFinal) return
     this.outline = buildOutline(this.lookAhead, previous.showsEveryMessage)
     const { length } = this.outline.stops
     if (previous.isComplete && !previous.isFinal) return this.keepPosition(previous, isOver)
