@@ -46,6 +46,13 @@ test('the inspector shows an object’s latest version', async () => {
   expect(listWrites(session, '/registry/minions/node-1').at(-1)?.revision).toBe(Number(stdout))
 })
 
+test('the list of events and the export count the idle time that they omit', async () => {
+  const { dropped, total } = await backend.call('events', { level: 'noise', limit: 1 })
+  expect(dropped).toBeGreaterThan(total)
+  expect(dropped + total).toBe(session.length)
+  expect(JSON.parse(await backend.call('export', 'chrome-trace')).otherData.droppedEvents).toBe(dropped)
+})
+
 test('the checks still run', async () => {
   await backend.call('checks')
   expect(checksAt(session.branch, session.length)?.violated).toEqual([])
@@ -54,6 +61,8 @@ test('the checks still run', async () => {
 test('a rewind into the idle time finds the same history, and can branch off there', async () => {
   await seekMinute(50)
   expect(await backend.call('digest')).toBe(digests[50])
+  const replayed = session.branch.recording.segments.filter(({ isIdle, body }) => isIdle && body !== null)
+  expect(replayed.length).toBeLessThan(20)
   const { stdout } = await backend.call('kubectl', { line: 'kubectl get pod early' })
   expect(stdout).toMatch(/Running +0 +(49|50)m/)
 })

@@ -29,13 +29,13 @@ function listIdle(segments: readonly Segment[]): readonly Segment[] {
   )
 }
 
-/** Drops the events of the idle segments well before `cursor`. Returns the segments that may have lost something. */
+/** Drops the events of the idle segments well before `viewedUntil`. Returns the segments that may have lost something. */
 export function dropIdleTime(
   segments: readonly Segment[],
-  cursor: number,
+  viewedUntil: number,
   cache: SegmentCache,
 ): readonly Segment[] {
-  const past = segments.slice(0, -1).filter(({ lastAt }) => lastAt < cursor - RECENT_MICROS)
+  const past = segments.slice(0, -1).filter(({ lastAt }) => lastAt < viewedUntil - RECENT_MICROS)
   const affected = listIdle(past).filter(({ body, checkpoint }) => body !== null || checkpoint !== null)
   for (const segment of affected) {
     segment.isIdle = true
@@ -61,6 +61,14 @@ export function findNewsStart({ segments }: Recording, length: number): number {
     ({ before, body, isIdle }) => before.length <= length && body === null && !isIdle,
   )
   return Math.min(length, dropped?.end ?? 0)
+}
+
+/** Counts the events before `length` that `listNewsIndexes` omits. */
+export function countOmitted(recording: Recording, length: number): number {
+  const start = findNewsStart(recording, length)
+  return recording.segments
+    .filter((segment) => isSkipped(segment) && segment.before.length >= start && segment.end <= length)
+    .reduce((sum, segment) => sum + segment.length, start)
 }
 
 /** Like `findNewsStart`, for the events from `length` on. */

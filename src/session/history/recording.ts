@@ -158,6 +158,10 @@ export class Recording implements CauseLookup {
     this.segmentCache.add(segment)
   }
 
+  evict(segment: Segment): void {
+    this.segmentCache.evict(segment)
+  }
+
   // ── reading ───────────────────────────────────────────────────────────────────────────────────────────────────
 
   event(index: number): TraceEvent | undefined {

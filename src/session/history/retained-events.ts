@@ -93,7 +93,6 @@ export function countDroppedByType({ segments }: Recording): Readonly<Record<str
 /** The state of the recording for the page. */
 export const recordingView = ({ recording, world: { scale } }: Branch): RecordingView => ({
   dropped: countDroppedByType(recording),
-  maxEvents: scale.maxEvents,
   checksEnabled: scale.checksInvariants,
 })
 

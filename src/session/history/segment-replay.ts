@@ -23,6 +23,7 @@ type ReplaySource = Pick<Branch, 'recording' | 'world' | 'commands' | 'timelines
  * rewinds a little further and then acts.
  */
 const CHECKPOINT_OFFSETS: readonly number[] = [0, 1, 2, 4, 8, 16]
+const MAX_OFFSET = Math.max(...CHECKPOINT_OFFSETS)
 
 /**
  * Restores the bodies of the target and of all segments since the nearest earlier checkpoint, and adds
@@ -61,6 +62,9 @@ export function replaySegment(source: ReplaySource, target: Segment): Segment {
         ? createSegmentFiller(recording, segment, openRequests)
         : (event) => pairIfMessage(openRequests, null, event)
     runToDelivery(simulator, source, next.before.delivered)
+    // Hours of idle time on the way to the target would push the events with news out of the cache.
+    const passed = segments[index - MAX_OFFSET]
+    if (passed?.isIdle === true && index - MAX_OFFSET >= startIndex) recording.evict(passed)
   }
   assert(target.body !== null, 'replay did not restore the events of the segment')
   const onDrop = (from: number, to: number): void => {

@@ -179,8 +179,6 @@ export type DiagramPatch = {
 export interface RecordingView {
   /** The number of dropped events by type. They are simulated again if the user rewinds to them. */
   readonly dropped: Readonly<Record<string, number>>
-  /** The maximum number of events to retain. */
-  readonly maxEvents: number
   /** True if the checks run. They are off in large clusters. */
   readonly checksEnabled: boolean
 }

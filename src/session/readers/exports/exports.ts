@@ -1,7 +1,7 @@
 // Exports a session's trace in formats that other tools can read.
 
 import { isMessage } from '../../../simulator/trace.ts'
-import { findNewsStart, listNewsIndexes } from '../../history/idle-time.ts'
+import { countOmitted, findNewsStart, listNewsIndexes } from '../../history/idle-time.ts'
 import { findCompleteStart } from '../../history/retained-events.ts'
 import type { Session } from '../../session.ts'
 import { toExportedEvent } from '../inspector/exported-event.ts'
@@ -50,7 +50,7 @@ function exportChromeTrace(session: Session): string {
     return threads.size
   }
   const traceEvents: object[] = []
-  const from = findNewsStart(recording, session.length)
+  const droppedEvents = countOmitted(recording, session.length)
   for (const index of listNewsIndexes(recording, session.length)) {
     const event = recording.event(index)
     const row = rowAt(recording, index, milestoneNames)
@@ -95,7 +95,7 @@ function exportChromeTrace(session: Session): string {
   }
   for (const [process, tid] of threads)
     traceEvents.push({ ph: 'M', pid: 1, tid, name: 'thread_name', args: { name: process } })
-  return JSON.stringify({ traceEvents, displayTimeUnit: 'ms', otherData: { droppedEvents: from } })
+  return JSON.stringify({ traceEvents, displayTimeUnit: 'ms', otherData: { droppedEvents } })
 }
 
 /** A sequence diagram with more messages than this is unreadable. */

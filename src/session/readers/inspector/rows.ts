@@ -1,7 +1,7 @@
 // Returns pages of event rows around the cursor, filtered by level, process, type, text or causal chain.
 
 import type { Branch } from '../../history/branch.ts'
-import { findNewsEnd, findNewsStart, listNewsIndexes } from '../../history/idle-time.ts'
+import { countOmitted, findNewsEnd, findNewsStart, listNewsIndexes } from '../../history/idle-time.ts'
 import type { BoundedLookup } from '../../history/retained-events.ts'
 import { createBoundedLookup } from '../../history/retained-events.ts'
 import type { Level, Row } from '../../projections/rows.ts'
@@ -39,7 +39,8 @@ export function queryRows(session: Session, query: RowQuery): RowPage {
     Math.max(0, requestedOffset + limit - droppedMatches),
   )
   const rows = pageIndexes.flatMap((index) => rowAt(recording, index, milestoneNames, lookup) ?? [])
-  return { total, offset, rows, cursor: cursor < 0 ? -1 : droppedMatches + cursor, base, dropped: from }
+  const dropped = countOmitted(recording, length)
+  return { total, offset, rows, cursor: cursor < 0 ? -1 : droppedMatches + cursor, base, dropped }
 }
 
 /** The range of events to search and, when filtering by causal chain, the causes of the selected event. */

@@ -19,6 +19,5 @@ export const scale = {
       : `${members} members: etcd keeps quorum with ${losses} of them down.`,
   open: 'Create',
   sizeOf: (nodes: number) => (nodes === 1 ? '1 node' : `${nodes} nodes`),
-  dropped: (count: number, maxRetained: number) =>
-    ` · ${count} older events dropped (limit ${maxRetained}); rewind to see them`,
+  dropped: (count: number) => ` · ${count} older events dropped; rewind to see them`,
 }

@@ -22,6 +22,5 @@ export const scale: Texts<typeof english> = {
       : `${members} 个成员：etcd 可容忍 ${losses} 个成员故障。`,
   open: '创建',
   sizeOf: (nodes) => `${nodes} 个节点`,
-  dropped: (count, maxRetained) =>
-    ` · 更早的 ${count} 个已丢弃，保留 ${maxRetained} 个；查看历史状态时会重新生成`,
+  dropped: (count) => ` · 更早的 ${count} 个已丢弃；查看历史状态时会重新生成`,
 }

@@ -86,7 +86,7 @@ function DroppedEventsLabel({ count }: { readonly count: number }) {
   const droppedByType = Object.entries(recording?.dropped ?? {}).sort(([, a], [, b]) => b - a)
   return (
     <span title={droppedByType.map(([type, eventCount]) => `${type} ${eventCount}`).join('\n')}>
-      {texts.dropped(count, recording?.maxEvents ?? 0)}
+      {texts.dropped(count)}
     </span>
   )
 }
