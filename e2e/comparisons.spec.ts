@@ -82,8 +82,18 @@ test('a link runs live, its labels stay text, and “What if…?” compares a r
     './?vs=Original&off=node-2&vs=What+if&fault=process-down:node-2/kubelet&lang=en',
   )
   await expectAccessible(page, '.live-foot')
-  await page.getByRole('textbox', { name: 'The command to run instead' }).press('Enter')
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('kubectl drain node-2')
+  const field = page.getByRole('textbox', { name: 'The command to run instead' })
+  await expect(field).toHaveValue(/^kubectl drain node-2/)
+  await field.fill('kubectl cordon node-1\nkubectl cordon node-2')
+  await expect(field).toHaveJSProperty(
+    'validationMessage',
+    'Enter one line. Join several commands with a semicolon.',
+  )
+  await field.press('PageUp')
+  await field.fill('kubectl set env deployment/shop \\\n\tDB_PASSWORD=hunter2')
+  await field.press('Enter')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('kubectl set env deployment/shop DB_')
+  expect(page.url()).not.toContain('hunter2')
   await expect(page.getByRole('link', { name: 'Back to the answer' })).toHaveAttribute(
     'href',
     './?off=node-2&step=end&lang=en',

@@ -15,6 +15,7 @@ type OutgoingCall =
   | 'sessionAsLink'
   | 'hasSecrets'
   | 'redactTexts'
+  | 'redactLine'
   | 'scenarioSource'
   | 'export'
   | 'writeDraft'
@@ -53,6 +54,7 @@ export function createOutgoingCalls(
       const redactor = findSecrets()
       return texts.map((text) => redactor.redact(text))
     },
+    redactLine: (line) => getModule('outgoing').redactLine(line),
     scenarioSource(options) {
       const { file } = getActive().rawOptions
       return file === undefined ? null : toOutgoingFile(file, options)

@@ -34,6 +34,7 @@ const READ_ONLY_CALLS: ReadonlySet<string> = new Set<CallName>([
   'shareRecord',
   'hasSecrets',
   'redactTexts',
+  'redactLine',
   'shareWalkthrough',
   'sessionAsLink',
   'compareReplay',

@@ -258,6 +258,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   ]),
   hasSecrets: noArgs,
   redactTexts: z.tuple([z.array(z.string())]),
+  redactLine: z.tuple([boundedString(LIMITS.line)]),
   shareWalkthrough: z.tuple([outgoingOptions]),
   sessionAsLink: noArgs,
   walkthroughStep: noArgs,

@@ -386,6 +386,8 @@ export interface Calls {
   hasSecrets(): boolean
   /** Replaces the session's secrets in texts that describe it, such as a caption or an error message. */
   redactTexts(texts: readonly string[]): readonly string[]
+  /** Replaces the secrets that a command line states, before it becomes part of a link. */
+  redactLine(line: string): string
   /** Creates a link that opens at the current step of the walkthrough. */
   shareWalkthrough(options?: OutgoingOptions): SharedWalkthrough
   /**

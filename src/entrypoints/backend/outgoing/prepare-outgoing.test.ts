@@ -255,3 +255,23 @@ test('a teacher can verify a result from which the student’s password was remo
   ).toBe('same')
   expect(teacher.backend.frame()?.practice?.checks[1]?.exitCode).toBe(0)
 })
+
+test('a line for “What if…?” loses its password, and nothing else', async () => {
+  const page = await openLab()
+  expect(await page.call('redactLine', `${create('db')} --from-literal=a=hunter2`)).toBe(
+    `${create('db')} --from-literal=a=replaced-by-vitrine`,
+  )
+  expect(await page.call('redactLine', 'kubectl delete secret db')).toBe('kubectl delete secret db')
+})
+
+test('“What if…?” has no link once the actions exceed a link’s limit', async () => {
+  const page = await TestBackend.open({ scenario: START_SCENARIO })
+  const label = (index: number) => `kubectl label deployment shop a${index}=b`
+  await run(
+    page,
+    Array.from({ length: 10 }, (_, index) => label(index)),
+  )
+  expect((await page.call('sessionAsLink'))?.actions).toHaveLength(10)
+  await run(page, [label(10)])
+  expect(await page.call('sessionAsLink')).toBeNull()
+})

@@ -11,8 +11,7 @@ import { SECRETS_REMAIN } from '../../../session/protocol/calls.ts'
 import { ScenarioError } from '../../../session/scenarios/scenario-error.ts'
 import { parseRawScenario, parseScenario } from '../../../session/scenarios/scenario-file.ts'
 import { redactYaml } from '../../../session/secrets/redact-yaml.ts'
-import type { Redactor } from '../../../session/secrets/redactor.ts'
-import { listStrings, mapStrings, mayHoldSecrets } from '../../../session/secrets/redactor.ts'
+import { listStrings, mapStrings, mayHoldSecrets, Redactor } from '../../../session/secrets/redactor.ts'
 import type { Session } from '../../../session/session.ts'
 import { formatHistoryFile } from '../../../session/share-links/compressed-link.ts'
 import type { SharedSession } from '../../../session/share-links/write-link.ts'
@@ -208,3 +207,5 @@ export function prepareRecord(files: FolderFiles, record: string, opener: Sessio
   const { practice } = prepareOutgoing(original, opener)
   return practice === null || practice === original.practice ? record : encodeRecord(practice.record)
 }
+
+export const redactLine = (line: string): string => new Redactor({ texts: [line], objects: [] }).redact(line)

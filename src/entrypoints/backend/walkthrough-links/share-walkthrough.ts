@@ -1,6 +1,7 @@
 // Creates a link to the current step of a walkthrough. Pod names depend on when each action happened, so a readable
 // link is first run in a separate session, and is used only if that shows the same Pods and rows.
 
+import { LIMITS } from '../../../session/input/limits.ts'
 import { Player } from '../../../session/playback/player.ts'
 import type { SharedWalkthrough, WalkthroughLink } from '../../../session/protocol/walkthrough-link.ts'
 import { START_SCENARIO } from '../../../session/protocol/walkthrough-link.ts'
@@ -39,7 +40,7 @@ function describeWalkthrough(player: Player, elapsed: number): string {
 export function toLink(session: Session, start: StartCluster): WalkthroughLink | null {
   const { scenario, seed } = session
   const actions = scenario.name === START_SCENARIO ? listLinkActions(session) : null
-  if (actions === null) return null
+  if (actions === null || actions.length > LIMITS.linkActions) return null
   const { profile } = scenario.topology
   return {
     actions,

@@ -79,13 +79,17 @@ export function ActionList() {
 function WhatIf() {
   const texts = useTexts(courseTexts)
   const [isOpen, setIsOpen] = useState(false)
+  // An outage's answer stays while the user flips another switch, which is then the last action.
+  const actionCount = useView(
+    ({ timeline }) => timeline.markers.filter(({ kind }) => kind !== 'milestone').length,
+  )
   return (
     <div className="live-what-if" data-open={isOpen}>
       <Button ref={keepFocus} variant="plain" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
         {texts.whatIf}
         <Icon name={isOpen ? 'cross' : 'next'} />
       </Button>
-      {isOpen ? <WhatIfPanel /> : null}
+      {isOpen ? <WhatIfPanel key={actionCount} /> : null}
     </div>
   )
 }

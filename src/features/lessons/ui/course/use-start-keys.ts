@@ -26,11 +26,11 @@ function isIgnored(event: KeyboardEvent, id: ShortcutIn<'start'>, usesPointer: b
   if (id === 'present') return false
   if (target.closest('select, [role="menu"], [role="dialog"], .live-details') !== null) return true
   if (id === 'close') return false
-  // The keys scroll the output.
-  if (target.matches('.output-drawer pre')) return true
+  // The keys scroll the output, or the text that the user is editing.
+  if (target.matches('.output-drawer pre, textarea')) return true
   if (id === 'next-milestone' || id === 'previous-milestone') return false
   if (target.matches('.start-command input')) return isComposing || !target.matches(':placeholder-shown')
-  if (target.matches('input, textarea')) return true
+  if (target.matches('input')) return true
   return id === 'play-pause' && !usesPointer && target.matches('button, summary, [role="switch"]')
 }
 

@@ -8,9 +8,10 @@ const en = {
   command: 'The command to run instead',
   typeCommand: 'Or type any command',
   placeholder: 'A kubectl command',
+  oneLine: 'Enter one line. Join several commands with a semicolon.',
   compare: 'Compare',
   unavailable:
-    'A link can’t repeat these actions, because they use a file, a secret or a repair. Reset the cluster, and ask again.',
+    'A link can’t repeat these actions, because there are too many, or they use a file, a secret or a repair. Reset the cluster, and ask again.',
 }
 
 const zhCN: Texts<typeof en> = {
@@ -19,8 +20,9 @@ const zhCN: Texts<typeof en> = {
   command: '改为运行的命令',
   typeCommand: '也可以输入任意命令',
   placeholder: 'kubectl 命令',
+  oneLine: '请只输入一行，多条命令可以用分号连接。',
   compare: '对比',
-  unavailable: '这些操作涉及文件、机密或故障修复，无法用链接重现。请重置集群后再试。',
+  unavailable: '这些操作数量过多，或涉及文件、机密或故障修复，无法用链接重现。请重置集群后再试。',
 }
 
 export const whatIfTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -38,13 +38,18 @@ function Choices({ link, action }: { readonly link: WalkthroughLink; readonly ac
   // The report of a link's fault has a title.
   const report = useLinkActions(({ actions }) => actions?.find(({ value }) => value === action.value))
   const description = describeAction({ status: 'done', output: '', ...report, ...action }, language)
-  const value = line.replace(/\s*\n\s*/g, ' ').trim()
+  const joinedLine = line.replace(/\s*\\\n\s*|\t/g, ' ').trim()
+  const compare = (): Promise<void> =>
+    call('redactLine', joinedLine).then(
+      (value) => window.location.assign(buildWhatIfUrl(link, { type: 'run', value })),
+      (error: unknown) => notify(getErrorMessage(error)),
+    )
   return (
     <form
       className="what-if"
       onSubmit={(event) => {
         event.preventDefault()
-        if (value !== '') window.location.assign(buildWhatIfUrl(link, { type: 'run', value }))
+        if (joinedLine !== '') void compare()
       }}
     >
       <p>{action.type === 'run' ? texts.edit : <Sentence text={texts.replace(description)} />}</p>
@@ -56,6 +61,7 @@ function Choices({ link, action }: { readonly link: WalkthroughLink; readonly ac
       ))}
       <TextArea
         {...VERBATIM_INPUT}
+        ref={(field) => field?.setCustomValidity(joinedLine.includes('\n') ? texts.oneLine : '')}
         required
         rows={action.type === 'run' ? 4 : 2}
         aria-label={texts.command}
