@@ -50,7 +50,7 @@ export function formatComparison(
       : [[LABELS.answer[language], ...runs.map(({ heading }) => heading?.[language] ?? '')]]),
   ]
   const paragraphs = [
-    `## ${escapeText(title[language])}`,
+    `## ${title[language]}`,
     summary?.[language],
     table.map(formatRow).join('\n'),
     same && `${hasDifference ? LABELS.same[language] : ''}${same[language]}`,

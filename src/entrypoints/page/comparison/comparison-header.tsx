@@ -8,6 +8,7 @@ import { Icon } from '../../../ui/design/playback-icon.tsx'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useLanguageEntries, usePresentEntry } from '../../../ui/page/header/shared-entries.ts'
 import { notify } from '../../../ui/store/notices.ts'
+import { isLocalUrl } from '../../../ui/store/page-url.ts'
 import { useLessonUrl } from '../../../ui/store/use-lesson-url.ts'
 import { buildLinkUrl, buildWalkthroughUrl } from '../../../ui/store/walkthrough-url.ts'
 import type { OpenComparison } from './open-comparison.ts'
@@ -47,6 +48,7 @@ function Tools({ comparison }: { readonly comparison: OpenComparison }) {
   const link = toAbsoluteUrl(
     buildLinkUrl([...parameters, ...Object.entries({ seed, profile })], { lang: language }),
   )
+  const isLocal = isLocalUrl(link)
   const renderCopy = (label: string, getText: () => string, isDisabled = false) => (
     <Button
       variant="quiet"
@@ -63,10 +65,14 @@ function Tools({ comparison }: { readonly comparison: OpenComparison }) {
       <span className="visually-hidden" role="status">
         {copied === null ? null : app.copied}
       </span>
-      {renderCopy(share.copy, () => link)}
+      {renderCopy(share.copy, () => {
+        if (isLocal) notify(texts.linkIsLocal)
+        return link
+      })}
       {renderCopy(
         texts.copyMarkdown,
-        () => formatComparison({ ...comparison, link }, language),
+        () =>
+          formatComparison({ ...comparison, link: link.startsWith('file:') ? undefined : link }, language),
         !comparison.view.isComplete,
       )}
       <Button variant="quiet" aria-keyshortcuts={present.shortcut} onClick={present.run}>
