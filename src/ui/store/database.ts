@@ -33,16 +33,19 @@ export const getUnparsed = async (key: string): Promise<unknown> => (await listU
 export async function changeRecords(
   changes: Iterable<readonly [key: string, record: unknown]>,
 ): Promise<boolean> {
+  let hasStored = false
   try {
     await withStore('readwrite', (store) => {
       for (const [key, record] of changes) {
         if (record === undefined) store.delete(key)
         else if (!isStorageSealed()) store.put(record, key)
+        hasStored ||= record !== undefined
       }
       return promisifyRequest(store.transaction)
     })
   } catch {
     return trackWrite(FAILURE_KEY, 'unavailable')
   }
-  return trackWrite(FAILURE_KEY, undefined)
+  // A deletion succeeds even in a full database, so it doesn't show that saving works again.
+  return !hasStored || trackWrite(FAILURE_KEY, undefined)
 }
