@@ -27,7 +27,7 @@ const TABLE_FOLDER = new URL('../../../src/ui/course/comparisons/tables/', impor
 export const readTable = (id: ComparisonId): ComparisonView =>
   JSON.parse(readFileSync(new URL(`${id}.json`, TABLE_FOLDER), 'utf8'))
 
-function renderTable({ runs, rows, hasDifference }: ComparisonView, language: Language): Markup {
+function renderTable({ runs, rows }: ComparisonView, language: Language): Markup {
   const texts = questionTexts[language]
   const renderCell = ({ title, line, text, tone }: ComparisonCell, showsLine: boolean): Markup =>
     html`<td class="${tone ?? ''}">${title === undefined ? null : html`<strong>${title[language]}</strong>`}${
@@ -37,19 +37,14 @@ function renderTable({ runs, rows, hasDifference }: ComparisonView, language: La
     }<p>${renderInline(text[language])}</p></td>`
   const renderRow = (label: string, cells: readonly Markup[]): Markup =>
     html`<tr><th scope="row">${renderInline(label)}</th>${cells}</tr>\n`
-  const renderRunRow = (label: string, field: 'change' | 'heading'): Markup =>
-    renderRow(
-      label,
-      runs.map((run) => html`<td>${renderInline(run[field]?.[language] ?? '')}</td>`),
-    )
+  const changes = runs.map(({ change }) => html`<td>${renderInline(change?.[language] ?? '')}</td>`)
   return html`<div class="runs" role="region" tabindex="0" aria-label="${catalogTexts[language].kind}"><table>
 <tr><td></td>${runs.map(({ label }) => html`<th scope="col">${label[language]}</th>`)}</tr>
-${renderRunRow(texts.changedLine, 'change')}${hasDifference ? null : renderRunRow(texts.answer, 'heading')}${rows.map(
-  ({ kind, label, cells }) =>
-    renderRow(
-      label[language],
-      cells.map((cell) => renderCell(cell, kind !== 'check')),
-    ),
+${renderRow(texts.changedLine, changes)}${rows.map(({ kind, label, cells }) =>
+  renderRow(
+    label[language],
+    cells.map((cell) => renderCell(cell, kind !== 'check')),
+  ),
 )}</table></div>`
 }
 
@@ -89,7 +84,7 @@ function buildComparisonPage(index: CourseIndex, id: ComparisonId, language: Lan
 <p class="lead"><strong>${renderInline(entry.conclusion[language])}</strong></p>
 <p>${renderInline(entry.summary[language])}</p>
 ${renderTable(table, language)}
-${table.same === null ? null : html`<p>${table.hasDifference ? texts.same : null}${renderInline(table.same[language])}</p>`}
+${table.same === null ? null : html`<p>${texts.same}${renderInline(table.same[language])}</p>`}
 <p><a class="play" href="${ROOT}?compare=${id}&#38;lang=${language}">${texts.openComparison}</a></p>
 <h2>${texts.commands}</h2>
 <p class="kind">${texts.comparisonSource}</p>

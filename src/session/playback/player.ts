@@ -7,6 +7,7 @@
 import { Follower } from '../explanations/walkthroughs/follower.ts'
 import { leaveNodeStory } from '../explanations/walkthroughs/navigation.ts'
 import type { Pace } from '../explanations/walkthroughs/pace.ts'
+import { REAL_TIME_RATE } from '../explanations/walkthroughs/pace.ts'
 import { Pacer } from '../explanations/walkthroughs/pacer.ts'
 import type { Playhead } from '../explanations/walkthroughs/replay/playhead.ts'
 import type { AxisInterval } from '../history/teaching-time.ts'
@@ -32,8 +33,6 @@ const CHALLENGE_IDLE_RATE = 10_000
 const MIN_TIMED_CHALLENGE_MILLIS = 60_000
 /** Messages move this much faster in free play than in a lesson, because the user awaits the outcome. */
 const FREE_PLAY_SPEEDUP = 3
-/** The real-time rate, in microseconds per screen millisecond. */
-const REAL_TIME_RATE = 1_000
 /**
  * An action in free play can cause thousands of messages. Playback starts to accelerate after this many
  * screen milliseconds, and reaches `REAL_TIME_RATE` after twice as many.

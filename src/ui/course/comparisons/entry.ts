@@ -7,7 +7,9 @@ import { text } from '../../../simulator/localized-text.ts'
 import { apply, kubectl } from '../what-happens/question.ts'
 
 /** An author supplies no cell. The table in `tables/` is generated from the runs. */
-export interface ComparisonEntry extends Pick<ComparisonSpec, 'runs'>, Partial<Omit<ComparisonSpec, 'runs'>> {
+export interface ComparisonEntry
+  extends Pick<ComparisonSpec, 'runs'>,
+    Partial<Pick<ComparisonSpec, 'setup' | 'test' | 'checks'>> {
   /** "Why is it…?" or "A or B?" */
   readonly form: 'why' | 'versus'
   readonly title: LocalizedText

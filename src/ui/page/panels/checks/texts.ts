@@ -1,5 +1,4 @@
-// Messages for the checks panel and indicator. Both appear only after the checks have loaded, so these
-// messages are loaded with the checks instead of with the page.
+// Messages for the checks panel. They are loaded with the checks instead of with the page.
 import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
@@ -12,8 +11,6 @@ const en = {
   at: (time: string) => `at ${time}`,
   goTo: 'Go to the event',
   goToNamed: (title: string) => `Go to the event that violated “${title}”`,
-  allHold: (total: number) => `Checks: no violations (${total} checks)`,
-  someViolated: (count: number) => `Checks: ${count} violated`,
   loading: 'Loading the checks…',
   tooLarge:
     'Checks are disabled because a cluster of this size needs too much memory for a browser. The CLI and tests can check any size.',
@@ -30,8 +27,6 @@ const zhCN: Texts<typeof en> = {
   at: (time) => `于 ${time}`,
   goTo: '转到该事件',
   goToNamed: (title) => `转到违反“${title}”的事件`,
-  allHold: (total) => `检查：未发现违规（共 ${total} 项）`,
-  someViolated: (count) => `检查：${count} 项未通过`,
   loading: '正在加载检查项……',
   tooLarge: '集群规模过大，所需内存超出浏览器的限制，因此已停用检查。命令行和测试可以检查任意规模的集群。',
   tooLong: '这条时间线的早期事件已被丢弃，因此无法检查。',
