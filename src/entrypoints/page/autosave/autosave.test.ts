@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { useRedactedPaths } from '../../../ui/page/user-files/redacted-paths.ts'
 import { call, exportSession } from '../../../ui/store/backend.ts'
 import { listUnparsed } from '../../../ui/store/database.ts'
 import { useMode } from '../../../ui/store/mode.ts'
@@ -175,4 +176,28 @@ test('dropped files and their edits survive another drop, without their Secret v
     appliedFiles: { '前端/a.yaml': configMap('a') },
   })
   expect(listNotices().map(({ text }) => text)).toContain(texts.restoredWithSources)
+})
+
+/** Edits a file, and waits until the edit is stored. */
+async function editAndSave(path: string, text: string): Promise<void> {
+  editUserFile(path, text)
+  await vi.waitFor(
+    async () => expect((await loadSources(useSessionKey.getState()!))?.files[path]).toBe(text),
+    60_000,
+  )
+}
+
+test('a restored file counts as redacted through edits, reloads and new nodes, until it is dropped again', async () => {
+  const secret = `apiVersion: v1\nkind: Secret\nmetadata: {name: hub}\nstringData: {.dockercfg: '{"hub":{"auth":"YTpi"}}'}\n`
+  const files = { 'a.yaml': configMap('a'), 'secret.yaml': secret }
+  await openUserFiles(files, { nodes: 1 })
+  for (const name of ['b', 'c']) {
+    await editAndSave('a.yaml', configMap(name))
+    await restore({ formatVersion: 1, ...(await peekSession())! }, undefined, useSessionKey.getState()!)
+    expect(useRedactedPaths.getState().paths).toEqual(['secret.yaml'])
+  }
+  await openUserFiles(getUserApplication()!.files, { nodes: 2 })
+  expect(useRedactedPaths.getState().paths).toEqual(['secret.yaml'])
+  await openUserFiles(files, { nodes: 1 })
+  expect(useRedactedPaths.getState().paths).toEqual([])
 })

@@ -1,6 +1,7 @@
 // Saves the files that the user's application was built from. Computers may be shared, so the stored copy has its
 // Secret values replaced.
 
+import { useRedactedPaths } from '../../../ui/page/user-files/redacted-paths.ts'
 import { call } from '../../../ui/store/backend.ts'
 import type { UserApplication } from '../../../ui/store/user-files.ts'
 import { useUserFiles } from '../../../ui/store/user-files.ts'
@@ -13,23 +14,18 @@ const requested = new WeakMap<SessionWriter, UserApplication>()
 const busyWriters = new Set<SessionWriter>()
 const failedWriters = new WeakSet<SessionWriter>()
 
-async function redact({
-  files,
-  appliedFiles,
-  fixedPaths,
-  machines,
-  report,
-}: UserApplication): Promise<SavedSources> {
-  const redacted = {
-    changedAt: Date.now(),
-    files: await call('redactFiles', files),
-    fixedPaths,
-    machines,
-    report,
-  }
+async function redact(application: UserApplication, restoredPaths: readonly string[]): Promise<SavedSources> {
+  const { files, appliedFiles, fixedPaths, machines, report } = application
+  const changedAt = Date.now()
+  const redacted = await call('redactFiles', files)
+  const redactedPaths = Object.keys(files).filter(
+    (path) =>
+      restoredPaths.includes(path) || (typeof redacted[path] === 'string' && redacted[path] !== files[path]),
+  )
+  const sources = { changedAt, files: redacted, fixedPaths, redactedPaths, machines, report }
   return files === appliedFiles
-    ? redacted
-    : { ...redacted, appliedFiles: await call('redactFiles', appliedFiles) }
+    ? sources
+    : { ...sources, appliedFiles: await call('redactFiles', appliedFiles) }
 }
 
 export async function saveSources(writer: SessionWriter, application: UserApplication): Promise<void> {
@@ -37,10 +33,12 @@ export async function saveSources(writer: SessionWriter, application: UserApplic
   requested.set(writer, application)
   if (busyWriters.has(writer)) return
   busyWriters.add(writer)
+  // Another application may open before the loop ends.
+  const { paths } = useRedactedPaths.getState()
   for (let done: UserApplication | undefined; done !== requested.get(writer); ) {
     done = requested.get(writer) ?? application
     try {
-      writer.writeSources(await redact(done))
+      writer.writeSources(await redact(done, paths))
       failedWriters.delete(writer)
     } catch {
       failedWriters.add(writer)
@@ -56,9 +54,15 @@ export function hasUnsavedSources(writer: SessionWriter, application: UserApplic
 }
 
 /** Makes the saved files those of the cluster that has just opened. */
-export function restoreSources({ changedAt: _changedAt, appliedFiles, ...sources }: SavedSources): void {
+export function restoreSources({
+  changedAt: _changedAt,
+  appliedFiles,
+  redactedPaths,
+  ...sources
+}: SavedSources): void {
   const { scenario } = useView.getState()
   useUserFiles.setState({
     application: { ...sources, appliedFiles: appliedFiles ?? sources.files, scenario },
   })
+  useRedactedPaths.setState({ paths: redactedPaths ?? Object.keys(sources.files) })
 }

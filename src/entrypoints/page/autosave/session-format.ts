@@ -104,6 +104,8 @@ const sources = z.object({
   /** Absent if the files haven't been edited since they were applied. */
   appliedFiles: z.optional(folderFiles),
   fixedPaths: list(z.string()),
+  /** The files in which something was replaced. If absent, that may be any of them. */
+  redactedPaths: z.optional(list(z.string())),
   machines,
   report: z.object({
     objects: z.number(),

@@ -5,32 +5,36 @@ import { Button } from '../../design/controls/button.tsx'
 import { useLazyTexts } from '../../i18n/use-texts.ts'
 import type { UserApplication } from '../../store/user-files.ts'
 import { saveFile } from '../exports/export-files.ts'
+import type { FixedFile } from './fixed-files.ts'
+import { listFixedFiles } from './fixed-files.ts'
+import { useRedactedPaths } from './redacted-paths.ts'
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-async function saveFixedFiles({ files, fixedPaths }: UserApplication): Promise<void> {
-  const readBytes = (path: string): Uint8Array<ArrayBuffer> => {
-    const content = files[path] ?? ''
-    return new Uint8Array(typeof content === 'string' ? new TextEncoder().encode(content) : content)
-  }
-  const [first = '', second] = fixedPaths
-  if (second === undefined) return saveFile(baseName(first), readBytes(first))
+const readBytes = ({ content }: FixedFile): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(typeof content === 'string' ? new TextEncoder().encode(content) : content)
+
+async function saveZip(files: readonly FixedFile[]): Promise<void> {
   const { zipSync } = await import('fflate')
   saveFile(
     'fixed.zip',
-    new Uint8Array(zipSync(Object.fromEntries(fixedPaths.map((path) => [path, readBytes(path)])))),
+    new Uint8Array(zipSync(Object.fromEntries(files.map((file) => [file.path, readBytes(file)])))),
   )
 }
 
 export function SaveButton({ application }: { readonly application: UserApplication }) {
   const texts = useLazyTexts().userFiles
-  const [first, second] = application.fixedPaths
+  const files = listFixedFiles(application, useRedactedPaths().paths)
+  const [first, second] = files
   if (first === undefined) return null
+  const name = baseName(first.path)
+  const save = () => (second === undefined ? saveFile(name, readBytes(first)) : void saveZip(files))
   return (
-    <Button variant="strong" shape="lines" onClick={() => void saveFixedFiles(application)}>
-      {second === undefined
-        ? texts.saveFile(baseName(first))
-        : texts.saveFiles(application.fixedPaths.length)}
-    </Button>
+    <>
+      <Button variant="strong" shape="lines" onClick={save}>
+        {second === undefined ? texts.saveFile(name) : texts.saveFiles(files.length)}
+      </Button>
+      {files.some(({ isRedacted }) => isRedacted) ? <small>{texts.savesPlaceholders}</small> : null}
+    </>
   )
 }
