@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { Redactor } from '../../../session/secrets/redactor.ts'
 import { useRedactedPaths } from '../../../ui/page/user-files/redacted-paths.ts'
 import { call, exportSession } from '../../../ui/store/backend.ts'
 import { listUnparsed } from '../../../ui/store/database.ts'
@@ -200,4 +201,13 @@ test('a restored file counts as redacted through edits, reloads and new nodes, u
   expect(useRedactedPaths.getState().paths).toEqual(['secret.yaml'])
   await openUserFiles(files, { nodes: 1 })
   expect(useRedactedPaths.getState().paths).toEqual([])
+})
+
+test('an edit does not redact the applied files again', async () => {
+  await openUserFiles({ 'a.yaml': configMap('applied') }, { nodes: 1 })
+  await editAndSave('a.yaml', configMap('first'))
+  const redactFile = vi.spyOn(Redactor.prototype, 'redactFile')
+  onTestFinished(() => redactFile.mockRestore())
+  await editAndSave('a.yaml', configMap('second'))
+  expect(redactFile.mock.calls).toEqual([[configMap('second')]])
 })

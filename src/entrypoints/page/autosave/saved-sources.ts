@@ -1,6 +1,7 @@
 // Saves the files that the user's application was built from. Computers may be shared, so the stored copy has its
 // Secret values replaced.
 
+import type { FolderFiles } from '../../../session/protocol/calls.ts'
 import { useRedactedPaths } from '../../../ui/page/user-files/redacted-paths.ts'
 import { call } from '../../../ui/store/backend.ts'
 import type { UserApplication } from '../../../ui/store/user-files.ts'
@@ -14,18 +15,25 @@ const requested = new WeakMap<SessionWriter, UserApplication>()
 const busyWriters = new Set<SessionWriter>()
 const failedWriters = new WeakSet<SessionWriter>()
 
+/** Redaction renders the charts, and the applied files stay the same from one edit to the next. */
+const redactedFiles = new WeakMap<FolderFiles, FolderFiles>()
+
+async function redactFiles(files: FolderFiles): Promise<FolderFiles> {
+  const redacted = redactedFiles.get(files) ?? (await call('redactFiles', files))
+  redactedFiles.set(files, redacted)
+  return redacted
+}
+
 async function redact(application: UserApplication, restoredPaths: readonly string[]): Promise<SavedSources> {
   const { files, appliedFiles, fixedPaths, machines, report } = application
   const changedAt = Date.now()
-  const redacted = await call('redactFiles', files)
+  const redacted = await redactFiles(files)
   const redactedPaths = Object.keys(files).filter(
     (path) =>
       restoredPaths.includes(path) || (typeof redacted[path] === 'string' && redacted[path] !== files[path]),
   )
   const sources = { changedAt, files: redacted, fixedPaths, redactedPaths, machines, report }
-  return files === appliedFiles
-    ? sources
-    : { ...sources, appliedFiles: await call('redactFiles', appliedFiles) }
+  return files === appliedFiles ? sources : { ...sources, appliedFiles: await redactFiles(appliedFiles) }
 }
 
 export async function saveSources(writer: SessionWriter, application: UserApplication): Promise<void> {
