@@ -158,3 +158,13 @@ test('replaces the generator inputs of an overlay that is not built, including a
   expect(JSON.stringify(redacted)).not.toContain('hunter')
   expect(redacted['overlays/staging/store.p12']).toBe('replaced-by-vitrine')
 })
+
+test.each(['.dockerconfigjson', '.dockercfg'])(
+  '%s has the same placeholder in the file and in the cluster',
+  (key) => {
+    const build = (value: string) => ({ 'a.yaml': `${SECRET}data: { ${key}: ${encodeBase64(value)} }\n` })
+    const files = build('{"auths":{"hub":{"auth":"YTpi"}}}')
+    expect(redactFiles(files)).toEqual(build('{}'))
+    expect(readApplication(files).objects[0]?.object.data).toEqual({ [key]: encodeBase64('{}') })
+  },
+)

@@ -5,10 +5,10 @@ import { isReplacedByStub } from '../../cluster/images/container-stub.ts'
 import { findImageOverride } from '../../cluster/images/image-overrides.ts'
 import type { Json, JsonObject } from '../../simulator/json.ts'
 import { getArray, getField, getString, namespaceOf } from '../../tools/shared/fields.ts'
+import { placeholderFor } from '../secrets/redactor.ts'
 import type { LoadedObject } from './loaded-object.ts'
 import { kindOf, podSpecOf, subjectOf } from './loaded-object.ts'
 import type { LoaderNotes } from './notes.ts'
-import { placeholderFor } from './secrets.ts'
 
 export interface Reference {
   readonly kind: string

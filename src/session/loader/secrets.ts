@@ -4,25 +4,17 @@
 
 import { decodeBase64, decodeBytes, encodeBase64 } from '../../linux/encodings/base64.ts'
 import type { Json, JsonObject } from '../../simulator/json.ts'
-import { getNested, getOwn, isJsonArray, isJsonObject } from '../../simulator/json.ts'
+import { getNested, isJsonArray, isJsonObject } from '../../simulator/json.ts'
 import { LAST_APPLIED } from '../../tools/kubectl/commands/last-applied.ts'
 import { getMap, nameOf } from '../../tools/shared/fields.ts'
 import { isLiteral, isSensitiveName } from '../secrets/locate-secrets.ts'
 import { holdsSecretData, variableNameOf } from '../secrets/object-secrets.ts'
-import { Redactor, SECRET_PLACEHOLDER } from '../secrets/redactor.ts'
+import { placeholderFor, Redactor, SECRET_PLACEHOLDER } from '../secrets/redactor.ts'
 import { locateField } from './documents.ts'
 import type { LoadedObject } from './loaded-object.ts'
 import { groupOf, keyOf, kindOf, subjectOf } from './loaded-object.ts'
 import type { LoaderNotes } from './notes.ts'
 import { notAString, notBase64 } from './texts.ts'
-
-/** The apiserver parses the values of these keys. */
-const JSON_PLACEHOLDERS: Readonly<Record<string, string>> = {
-  '.dockerconfigjson': '{"auths":{}}',
-  '.dockercfg': '{}',
-}
-
-export const placeholderFor = (key: string): string => getOwn(JSON_PLACEHOLDERS, key) ?? SECRET_PLACEHOLDER
 
 const mapFields = (
   object: JsonObject,

@@ -10,6 +10,11 @@ import { listNames, listObjectSecrets } from './object-secrets.ts'
 
 export const SECRET_PLACEHOLDER = 'replaced-by-vitrine'
 
+/** The apiserver parses Docker's keys as JSON. `{}` has no quotes, so it fits into any quoted text. */
+export const placeholderFor = (key: string, suffix = ''): string =>
+  key === '.dockerconfigjson' || key === '.dockercfg' ? '{}' : SECRET_PLACEHOLDER + suffix
+
+/** An empty Docker configuration is no secret either. */
 const isPlaceholder = (value: string): boolean =>
   /^(?:replaced-by-vitrine(?:-\d+)*|\{\}|\{"auths":\{\}\}|)$/.test(value)
 
@@ -152,9 +157,7 @@ export class Redactor {
       const known = this.secrets.get(value)
       if ((known !== undefined && known.reach !== 'after-key') || this.isPublic(value)) continue
       const suffix = known === undefined && numbersPlaceholders && ++count > 1 ? `-${count}` : ''
-      // The apiserver parses the values of these keys as JSON.
-      const placeholder =
-        known?.placeholder ?? (key.startsWith('.docker') ? '{}' : SECRET_PLACEHOLDER + suffix)
+      const placeholder = known?.placeholder ?? placeholderFor(key, suffix)
       const reach = chooseReach({ key, value }, names)
       this.secrets.set(value, { key, value, reach, spellings: listSpellings(value), placeholder })
     }
