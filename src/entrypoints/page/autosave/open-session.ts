@@ -4,10 +4,10 @@ import type { Snapshot } from '../../../session/protocol/snapshot.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
 import { useUnsavedKeys } from '../../../ui/store/storage.ts'
 import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.ts'
-import { createSessionKey } from './saved-sessions.ts'
 import { hasUnsavedSources } from './saved-sources.ts'
 import { getRule, usesStorage } from './saving-rules.ts'
 import type { SavedSession } from './session-format.ts'
+import { createSessionKey } from './session-keys.ts'
 import { SessionWriter } from './session-writer.ts'
 
 /** The session that the page shows, from its opening until another one replaces it. */

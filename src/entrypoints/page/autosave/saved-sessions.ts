@@ -1,71 +1,20 @@
-// Finds, reads and deletes the sessions in the database. A key has the session's ID and a part that is unique to one
-// page load, so two tabs never write to the same record. A page that restores a session moves it to a key of its own.
+// Finds, reads and deletes the saved sessions.
 
 import type { RecordResult } from '../../../session/shared/records/record-format.ts'
-import {
-  migrateFields,
-  parseRecord,
-  readRecord,
-  toRecord,
-} from '../../../session/shared/records/record-format.ts'
+import { parseRecord, readRecord } from '../../../session/shared/records/record-format.ts'
 import { changeRecords, getUnparsed, listUnparsed } from '../../../ui/store/database.ts'
-import { editorDraftFormat } from '../../../ui/store/editor-draft-format.ts'
-import { listStoredKeys, readStored, readUnparsed, removeStored } from '../../../ui/store/storage.ts'
+import { listStoredKeys, readUnparsed, removeStored } from '../../../ui/store/storage.ts'
 import type { SavedSession, SavedSources } from './session-format.ts'
 import { sessionFormat, sourcesFormat } from './session-format.ts'
+import { getSourcesKey, getStem, SESSION_PREFIX, toDeletion } from './session-keys.ts'
+import { listTabRecords, removeTabRecords } from './session-version-0.ts'
 
-export const SESSION_PREFIX = 'vitrine.session '
-export const SOURCES_PREFIX = 'vitrine.sources '
 /** How long a session without work stays, for a reload of its page. */
 const RELOAD_MILLIS = 7 * 24 * 60 * 60_000
 
 export interface SessionEntry {
   readonly key: string
   readonly session: SavedSession
-}
-
-const createId = (): string => Math.random().toFixed(15).slice('0.'.length)
-
-/** Returns the part of the key that stays the same when the session moves. */
-const getStem = (key: string): string => key.split(' ', 2).join(' ')
-
-/** @param previousKey the key of the session that this one continues */
-export const createSessionKey = (previousKey = SESSION_PREFIX + createId()): string =>
-  `${getStem(previousKey)} ${createId()}`
-
-export const getSourcesKey = (key: string): string => key.replace(SESSION_PREFIX, SOURCES_PREFIX)
-
-/** The changes that delete a session. */
-export const toDeletion = (key: string): readonly (readonly [string, undefined])[] => [
-  [key, undefined],
-  [getSourcesKey(key), undefined],
-]
-
-const REPLACED_KEY = 'vitrine.replaced-session'
-const EDITOR_PREFIX = 'vitrine.draft '
-
-/** Version 0 keeps the sessions that others have replaced in one list, and its editors' drafts under their exercise. */
-function listTabRecords(): readonly (readonly [string, unknown])[] {
-  // These were on offer, whether or not the user had changed them.
-  const asWork = migrateFields((stored) => ({ ...stored, isUnchanged: false }))
-  const withDrafts = (stored: unknown): unknown => {
-    const session = readRecord(sessionFormat, stored)
-    if (session === null) return stored
-    const prefix = `${EDITOR_PREFIX}${new URLSearchParams(session.query).get('exercise') ?? ''} `
-    const drafts = listStoredKeys(prefix, 'sessionStorage').flatMap((key) => {
-      const draft = readStored(editorDraftFormat, key, 'sessionStorage')
-      return draft === null ? [] : [[key.slice(prefix.length), draft] as const]
-    })
-    return toRecord(sessionFormat, { ...session, editorDrafts: Object.fromEntries(drafts) })
-  }
-  return [
-    ...listStoredKeys(SESSION_PREFIX, 'sessionStorage').map(
-      (key) => [key, withDrafts(readUnparsed(key, 'sessionStorage'))] as const,
-    ),
-    ...[readUnparsed(REPLACED_KEY, 'sessionStorage') ?? []]
-      .flat()
-      .map((stored) => [createSessionKey(), asWork(stored)] as const),
-  ]
 }
 
 /**
@@ -77,18 +26,13 @@ async function collectFromWebStorage(): Promise<readonly (readonly [string, unkn
   const records = [...localKeys.map((key) => [key, readUnparsed(key)] as const), ...listTabRecords()]
   if (records.length === 0 || !(await changeRecords(records))) return records
   for (const key of localKeys) removeStored(key)
-  for (const prefix of [SESSION_PREFIX, REPLACED_KEY, EDITOR_PREFIX])
-    for (const key of listStoredKeys(prefix, 'sessionStorage')) removeStored(key, 'sessionStorage')
+  removeTabRecords()
   return []
 }
 
-/** Two collections at once would each give the replaced sessions of version 0 a key. */
-let collection: ReturnType<typeof collectFromWebStorage> = Promise.resolve([])
-
 /** Returns the sessions under the prefix as they are stored. */
 export async function listSessionRecords(prefix = SESSION_PREFIX): Promise<ReadonlyMap<string, unknown>> {
-  collection = collection.then(collectFromWebStorage)
-  const refused = (await collection).filter(([key]) => key.startsWith(prefix))
+  const refused = (await collectFromWebStorage()).filter(([key]) => key.startsWith(prefix))
   return new Map([...(await listUnparsed(prefix)), ...refused])
 }
 

@@ -5,9 +5,9 @@ import { toRecord } from '../../../session/shared/records/record-format.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import { changeRecords } from '../../../ui/store/database.ts'
 import { removeStored, writeStored } from '../../../ui/store/storage.ts'
-import { getSourcesKey, toDeletion } from './saved-sessions.ts'
 import type { SavedSession, SavedSources } from './session-format.ts'
 import { sessionFormat, sourcesFormat } from './session-format.ts'
+import { getSourcesKey, toDeletion } from './session-keys.ts'
 import { tellOtherTabs } from './tab-channel.ts'
 
 /** The writers with changes that the database hasn't confirmed. A replaced session may still be among them. */

@@ -8,8 +8,8 @@ import type { RecordResult } from '../../../session/shared/records/record-format
 import { parseRecord, toRecord } from '../../../session/shared/records/record-format.ts'
 import type { Progress } from '../learning-path/progress.ts'
 import { progressFormat } from '../learning-path/progress-format.ts'
-import type { ProgressCatalog } from './progress-tokens.ts'
-import { readProgressTokens } from './progress-tokens.ts'
+import type { ProgressCatalog } from '../learning-path/progress-version-0.ts'
+import { readProgressTokens } from '../learning-path/progress-version-0.ts'
 
 /** A code of version 0 is alphanumeric. */
 const RECORD_PREFIX = '_'

@@ -5,8 +5,8 @@ import type { Language } from '../../../simulator/localized-text.ts'
 import { PARTS, STOPS } from '../learning-path/path.ts'
 import type { Progress } from '../learning-path/progress.ts'
 import { countStops, isPartDone, listReviewItems } from '../learning-path/progress.ts'
+import type { ProgressCatalog } from '../learning-path/progress-version-0.ts'
 import { decodeProgress, extractProgressCode } from './progress-code.ts'
-import type { ProgressCatalog } from './progress-tokens.ts'
 import { progressTexts } from './texts.ts'
 
 export interface PartCounts {

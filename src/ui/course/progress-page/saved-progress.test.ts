@@ -6,11 +6,11 @@ import { loadPathIndex } from '../learning-path/path-index.ts'
 import type { Progress, StopState } from '../learning-path/progress.ts'
 import { getStopState } from '../learning-path/progress.ts'
 import { syncProgress } from '../learning-path/progress-store.ts'
+import { readProgressTokens } from '../learning-path/progress-version-0.ts'
 import { loadPathQuestions } from '../learning-path/questions.ts'
 import savedAt9b461a413 from './progress-9b461a413.json' with { type: 'json' }
 import savedAt731f46c5 from './progress-731f46c5.json' with { type: 'json' }
 import { countByPart, parseProgressReports } from './progress-report.ts'
-import { readProgressTokens } from './progress-tokens.ts'
 
 const catalog = {
   practice: (await loadPathIndex('en')).morePractice.map(({ id }) => id),

@@ -3,8 +3,8 @@
 import { use } from 'react'
 import { useLanguage } from '../../i18n/use-texts.ts'
 import { loadPathIndex } from '../learning-path/path-index.ts'
+import type { ProgressCatalog } from '../learning-path/progress-version-0.ts'
 import { loadPathQuestions } from '../learning-path/questions.ts'
-import type { ProgressCatalog } from './progress-tokens.ts'
 
 /** Suspends until the exercises and the questions are loaded. */
 export function useProgressCatalog(): ProgressCatalog {

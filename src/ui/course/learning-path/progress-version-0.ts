@@ -1,16 +1,9 @@
 // Reads version 0 of a progress link. Its code lists facts, such as "this lesson is solved", each as a
 // four-character hash, and ends with a checksum. A fact that this version doesn't recognize is skipped.
 
-import { BUILT_IN_EXERCISES, STOPS } from '../learning-path/path.ts'
-import type { Progress } from '../learning-path/progress.ts'
-import {
-  exerciseIdOf,
-  NO_PROGRESS,
-  withAnswer,
-  withExercise,
-  withLastStop,
-  withSolved,
-} from '../learning-path/progress.ts'
+import { BUILT_IN_EXERCISES, STOPS } from './path.ts'
+import type { Progress } from './progress.ts'
+import { exerciseIdOf, NO_PROGRESS, withAnswer, withExercise, withLastStop, withSolved } from './progress.ts'
 
 /**
  * The items that a code can refer to in addition to the stops (the learning path's lessons, exercises and
