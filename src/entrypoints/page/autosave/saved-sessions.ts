@@ -7,7 +7,9 @@ import { listStoredKeys, readUnparsed, removeStored } from '../../../ui/store/st
 import type { SavedSession, SavedSources } from './session-format.ts'
 import { sessionFormat, sourcesFormat } from './session-format.ts'
 import { getSourcesKey, getStem, SESSION_PREFIX, toDeletion } from './session-keys.ts'
-import { listTabRecords, removeTabRecords } from './session-version-0.ts'
+import { listTabRecords, removeTabRecord, removeTabRecords } from './session-version-0.ts'
+import { discardUnconfirmed } from './session-writer.ts'
+import { tellOtherTabs } from './tab-channel.ts'
 
 /** How long a session without work stays, for a reload of its page. */
 const RELOAD_MILLIS = 7 * 24 * 60 * 60_000
@@ -67,4 +69,14 @@ export async function loadSession(key: string): Promise<RecordResult<SessionEntr
 export async function loadSources(key: string): Promise<SavedSources | null | undefined> {
   const stored = await getUnparsed(getSourcesKey(key))
   return stored === undefined ? undefined : readRecord(sourcesFormat, stored)
+}
+
+/** Also deletes the copies that the database has refused. */
+export async function deleteSession(key: string): Promise<void> {
+  discardUnconfirmed(key)
+  removeStored(key)
+  removeTabRecord(key)
+  await changeRecords(toDeletion(key))
+  // A tab that still shows the session saves all of it again.
+  tellOtherTabs({ moved: key })
 }

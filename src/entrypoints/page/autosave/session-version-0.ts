@@ -43,6 +43,15 @@ export const listTabRecords = (): readonly (readonly [string, unknown])[] => [
   ...listReplaced().map((stored) => [getReplacedKey(stored), asWork(stored)] as const),
 ]
 
+export function removeTabRecord(key: string): void {
+  removeStored(key, 'sessionStorage')
+  const replaced = listReplaced()
+  const kept = replaced.filter((stored) => getReplacedKey(stored) !== key)
+  if (kept.length < replaced.length) sessionStorage.setItem(REPLACED_KEY, JSON.stringify(kept))
+  // Sessions may share a draft, so the drafts go with the last one.
+  if (listTabRecords().length === 0) removeTabRecords()
+}
+
 export function removeTabRecords(): void {
   for (const prefix of [SESSION_PREFIX, REPLACED_KEY, EDITOR_PREFIX])
     for (const key of listStoredKeys(prefix, 'sessionStorage')) removeStored(key, 'sessionStorage')

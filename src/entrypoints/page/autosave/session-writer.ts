@@ -97,3 +97,8 @@ export class SessionWriter {
 export async function waitForWrites(): Promise<void> {
   await Promise.all([...unconfirmed].map((writer) => writer.flushed))
 }
+
+/** Keeps a deleted session from returning when the page closes. */
+export function discardUnconfirmed(key: string): void {
+  for (const writer of unconfirmed) if (writer.key === key) unconfirmed.delete(writer)
+}

@@ -20,18 +20,17 @@ import {
   progressFormat,
 } from '../../../ui/course/learning-path/progress-format.ts'
 import { practiceTexts } from '../../../ui/i18n/practice-texts.ts'
-import { changeRecords, listUnparsed } from '../../../ui/store/database.ts'
+import { listUnparsed } from '../../../ui/store/database.ts'
 import { editorDraftFormat } from '../../../ui/store/editor-draft-format.ts'
 import { EXAM_DRAFT_PREFIX } from '../../../ui/store/editor-drafts.ts'
 import { buildLocalizedUrl } from '../../../ui/store/page-url.ts'
 import { SETTINGS_KEY, settingsFormat } from '../../../ui/store/settings-format.ts'
-import { listStoredKeys, readUnparsed, removeStored } from '../../../ui/store/storage.ts'
+import { listStoredKeys, readUnparsed } from '../../../ui/store/storage.ts'
 import { openSession } from '../autosave/offers.ts'
-import { listSessionRecords } from '../autosave/saved-sessions.ts'
+import { deleteSession, listSessionRecords } from '../autosave/saved-sessions.ts'
 import { listCommands } from '../autosave/session-commands.ts'
 import { sessionFormat, sourcesFormat } from '../autosave/session-format.ts'
-import { SESSION_PREFIX, SOURCES_PREFIX, toDeletion } from '../autosave/session-keys.ts'
-import { tellOtherTabs } from '../autosave/tab-channel.ts'
+import { SESSION_PREFIX, SOURCES_PREFIX } from '../autosave/session-keys.ts'
 import { savedWorkTexts } from './texts.ts'
 
 /** A row of the list. */
@@ -52,6 +51,8 @@ export interface Collection<Value extends object = object> {
   readonly format: RecordFormat<Value>
   /** Returns the records as they are stored. Default: those under `prefix`. */
   list?(): Promise<ReadonlyMap<string, unknown>>
+  /** Deletes a record, even one that can't be read. Default: removes it from localStorage. */
+  remove?(key: string): Promise<void>
   /** Absent, or returns null, for a record that the list doesn't show. */
   describe?(value: Value, key: string, language: Language): WorkItem | null
   /** Returns what to keep if a backup has another record under the same key. Default: the local one. */
@@ -87,6 +88,7 @@ export const COLLECTIONS: readonly Collection[] = [
     area: 'database',
     format: sessionFormat,
     list: listSessionRecords,
+    remove: deleteSession,
     describe: (session, key, language) =>
       session.isWork
         ? {
@@ -94,8 +96,6 @@ export const COLLECTIONS: readonly Collection[] = [
             detail: summarizeLastCommand(session.text),
             changedAt: session.changedAt,
             open: () => openSession({ key, session }),
-            // A tab that still shows the session saves all of it again.
-            delete: () => changeRecords(toDeletion(key)).then(() => tellOtherTabs({ moved: key })),
           }
         : null,
     merge: keepLater,
@@ -147,9 +147,4 @@ export async function listRecords({ list, area, prefix }: Collection): Promise<R
   if (list !== undefined) return list()
   if (area === 'database') return listUnparsed(prefix)
   return new Map(listStoredKeys(prefix).map((key) => [key, readUnparsed(key)]))
-}
-
-export async function deleteRecord({ area }: Collection, key: string): Promise<void> {
-  removeStored(key)
-  if (area === 'database') await changeRecords([[key, undefined]])
 }

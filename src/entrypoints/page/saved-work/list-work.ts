@@ -2,9 +2,10 @@
 
 import { parseRecord } from '../../../session/shared/records/record-format.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
+import { removeStored } from '../../../ui/store/storage.ts'
 import { waitForWrites } from '../autosave/session-writer.ts'
 import type { WorkItem } from './collections.ts'
-import { COLLECTIONS, deleteRecord, listRecords } from './collections.ts'
+import { COLLECTIONS, listRecords } from './collections.ts'
 
 export interface WorkRow {
   readonly key: string
@@ -26,7 +27,7 @@ export async function listWorkRows(language: Language): Promise<readonly WorkRow
       if (item === null) continue
       const remove = async (): Promise<void> => {
         await (typeof item === 'string' || item.delete === undefined
-          ? deleteRecord(collection, key)
+          ? (collection.remove ?? removeStored)(key)
           : item.delete())
       }
       rows.push({ key, item, delete: remove })

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { listStoredDrafts, storeDraft } from '../../../features/authoring/ui/stored-drafts.ts'
 import { loadExams } from '../../../features/practice/ui/exam/exam-storage.ts'
 import { loadImportedFolder } from '../../../features/practice/ui/exercise/folders/imported.ts'
@@ -223,6 +223,22 @@ describe('a backup', () => {
   ])('%s is reported as %s', async (text, outcome) => {
     expect(await restoreBackup(text)).toBe(outcome)
   })
+})
+
+test('the sessions of 0.9.0 can be deleted one by one while the database is full', async () => {
+  await fillStorage()
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new Error('QuotaExceededError')
+  })
+  onTestFinished(() => put.mockRestore())
+  const listSessions = async () =>
+    (await listWorkRows('en')).filter(({ key }) => key.startsWith('vitrine.session '))
+  const counts: number[] = []
+  for (const row of await listSessions()) {
+    await row.delete()
+    counts.push((await listSessions()).length)
+  }
+  expect(counts).toEqual([4, 3, 2, 1, 0])
 })
 
 test('the records of a later version are listed as such, and never overwritten', async () => {
