@@ -60,16 +60,21 @@ export class SessionWriter {
     this.flushing ??= this.flush()
   }
 
+  /** The changes that store the session, as `changeRecords` takes them. */
+  listChanges(includesSources: boolean): ReadonlyMap<string, unknown> {
+    const { key, previousKey, session, sources } = this
+    const changes = new Map<string, unknown>(previousKey === undefined ? [] : toDeletion(previousKey))
+    if (session !== null) changes.set(key, toRecord(sessionFormat, session))
+    if (sources !== null && includesSources) changes.set(getSourcesKey(key), toRecord(sourcesFormat, sources))
+    return changes
+  }
+
   private async flush(): Promise<void> {
     let isWritten = false
     while (this.isDirty && this.session !== null) {
       this.isDirty = false
-      const { key, previousKey, session, sources } = this
-      const changes = new Map<string, unknown>(previousKey === undefined ? [] : toDeletion(previousKey))
-      changes.set(key, toRecord(sessionFormat, session))
-      if (sources !== null && this.hasUnwrittenSources)
-        changes.set(getSourcesKey(key), toRecord(sourcesFormat, sources))
-      isWritten = await changeRecords(changes)
+      const { previousKey, sources } = this
+      isWritten = await changeRecords(this.listChanges(this.hasUnwrittenSources))
       if (!isWritten) continue
       this.writtenSources = sources
       this.previousKey = undefined
@@ -93,10 +98,14 @@ export class SessionWriter {
   }
 }
 
-/** Resolves when the database has answered every write so far. */
+/** Resolves when the database has accepted or refused every write so far. */
 export async function waitForWrites(): Promise<void> {
   await Promise.all([...unconfirmed].map((writer) => writer.flushed))
 }
+
+/** What the database lacks. Undefined stands for a record that another one continues. */
+export const listUnconfirmedChanges = (): readonly (readonly [string, unknown])[] =>
+  [...unconfirmed].flatMap((writer) => [...writer.listChanges(true)])
 
 /** Keeps a deleted session from returning when the page closes. */
 export function discardUnconfirmed(key: string): void {

@@ -4,10 +4,11 @@
 import { fromBase64Url, toBase64Url } from '../../../session/shared/records/base64url.ts'
 import { parseRecord, readRecord, toRecord } from '../../../session/shared/records/record-format.ts'
 import { getNested } from '../../../simulator/json.ts'
+import { PROGRESS_KEY, progressFormat } from '../../../ui/course/learning-path/progress-format.ts'
 import { syncProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { changeRecords } from '../../../ui/store/database.ts'
-import { writeStored } from '../../../ui/store/storage.ts'
-import { waitForWrites } from '../autosave/session-writer.ts'
+import { useUnsavedKeys, writeStored } from '../../../ui/store/storage.ts'
+import { listUnconfirmedChanges, waitForWrites } from '../autosave/session-writer.ts'
 import { backupFormat } from './backup-format.ts'
 import type { Collection } from './collections.ts'
 import { COLLECTIONS, listRecords } from './collections.ts'
@@ -23,10 +24,15 @@ function decodeBytes(_key: string, value: unknown): unknown {
   return typeof encoded === 'string' ? fromBase64Url(encoded) : value
 }
 
+/** Includes the sessions and the progress that storage has refused, because a backup is then their only copy. */
 export async function createBackup(): Promise<string> {
   await waitForWrites()
+  const unconfirmed = listUnconfirmedChanges()
   const records: (readonly [string, unknown])[] = []
   for (const collection of COLLECTIONS) records.push(...(await listRecords(collection)))
+  records.push(...unconfirmed)
+  if (useUnsavedKeys.getState()[PROGRESS_KEY] === 'unavailable')
+    records.push([PROGRESS_KEY, toRecord(progressFormat, syncProgress())])
   return JSON.stringify(
     { vitrineBackup: toRecord(backupFormat, { records: Object.fromEntries(records) }) },
     encodeBytes,

@@ -1,12 +1,16 @@
 // Saved work can be deleted, backed up and restored while the browser refuses to store more.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { storeProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { call } from '../../../ui/store/backend.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
+import { openUserFiles } from '../../../ui/store/user-files.ts'
+import { listWork, loadSources } from '../autosave/saved-sessions.ts'
 import { clearStorage, openSavingPage, SMALL_LAB, windowEvents } from '../autosave/testing/saving-page.ts'
 
 await openSavingPage()
 // These modules read `window` when they load.
+const { createBackup, restoreBackup } = await import('./backup.ts')
 const { listWorkRows } = await import('./list-work.ts')
 
 function refuse(): never {
@@ -14,6 +18,7 @@ function refuse(): never {
 }
 
 const fillDatabase = () => vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(refuse)
+const fillLocalStorage = () => Object.defineProperty(localStorage, 'setItem', { value: refuse })
 const createNamespace = (name: string) => call('kubectl', { line: `create namespace ${name}` })
 const closePage = () => windowEvents.dispatchEvent(new Event('pagehide'))
 
@@ -34,4 +39,30 @@ test('a deleted session leaves localStorage, and does not return when the page c
   await (await listWorkRows('en'))[0]!.delete()
   closePage()
   expect([localStorage.getItem(key), await listWorkRows('en')]).toEqual([null, []])
+})
+
+test('a backup has the sessions and the files that the database has refused', async () => {
+  await createNamespace('stored')
+  const put = fillDatabase()
+  await createNamespace('refused')
+  const files = { 'a.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: dropped}}' }
+  await openUserFiles(files, { nodes: 1 })
+  await vi.waitFor(async () => expect(await createBackup()).toContain('vitrine.sources'), 60_000)
+  const [backup, key] = [await createBackup(), useSessionKey.getState()!]
+  put.mockRestore()
+  await clearStorage()
+  expect(await restoreBackup(backup)).toBe('restored')
+  expect((await listWork()).map(({ session }) => session.text.match(/(?<=create namespace )\w+/g))).toEqual([
+    null,
+    ['stored', 'refused'],
+  ])
+  expect((await loadSources(key))?.files).toEqual(files)
+})
+
+test('a backup has the progress that localStorage has refused', async () => {
+  fillLocalStorage()
+  storeProgress((progress) => ({ ...progress, won: ['five-copies'] }))
+  expect(JSON.parse(await createBackup()).vitrineBackup.records['vitrine.progress'].won).toEqual([
+    'five-copies',
+  ])
 })
