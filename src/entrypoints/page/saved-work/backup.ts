@@ -50,17 +50,22 @@ function parseBackup(text: string) {
   }
 }
 
+/** @param localRecords the collection's records, to which the stored one is added */
 async function storeImported(
   collection: Collection,
   key: string,
   imported: object,
-  stored: unknown,
+  localRecords: Map<string, unknown>,
 ): Promise<boolean> {
-  const { format, area, merge } = collection
+  const { format, area, merge, copy } = collection
+  const stored = localRecords.get(key)
   if (parseRecord(format, stored).status === 'newer') return false
   const local = stored === undefined ? null : readRecord(format, stored)
+  const copied = local && copy?.(local, imported)
+  if (copied != null) return storeImported(collection, ...copied, localRecords)
   const value = local === null ? imported : (merge?.(local, imported) ?? local)
   if (value === local) return true
+  localRecords.set(key, toRecord(format, value))
   return area === 'database'
     ? changeRecords([[key, toRecord(format, value)]])
     : writeStored(format, key, value)
@@ -77,14 +82,11 @@ export async function restoreBackup(text: string): Promise<BackupOutcome> {
   if (entries.some((entry) => entry === undefined || entry.result.status === 'newer')) return 'newer'
   let isComplete = true
   for (const collection of COLLECTIONS) {
-    const localRecords = await listRecords(collection)
+    const localRecords = new Map(await listRecords(collection))
     for (const entry of entries) {
       if (entry?.collection !== collection) continue
       const { key, result } = entry
-      if (
-        result.status !== 'ok' ||
-        !(await storeImported(collection, key, result.value, localRecords.get(key)))
-      )
+      if (result.status !== 'ok' || !(await storeImported(collection, key, result.value, localRecords)))
         isComplete = false
     }
   }

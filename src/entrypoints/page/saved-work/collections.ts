@@ -3,7 +3,7 @@
 
 import { getDraftText } from '../../../features/authoring/ui/draft.ts'
 import { draftFormat } from '../../../features/authoring/ui/draft-format.ts'
-import { DRAFT_PREFIX, storeDraft } from '../../../features/authoring/ui/stored-drafts.ts'
+import { DRAFT_PREFIX } from '../../../features/authoring/ui/stored-drafts.ts'
 import type { Exam } from '../../../features/practice/ui/exam/exam-format.ts'
 import { examFormat } from '../../../features/practice/ui/exam/exam-format.ts'
 import { buildAttemptUrl } from '../../../features/practice/ui/exam/exam-params.ts'
@@ -57,6 +57,8 @@ export interface Collection<Value extends object = object> {
   describe?(value: Value, key: string, language: Language): WorkItem | null
   /** Returns what to keep if a backup has another record under the same key. Default: the local one. */
   merge?(local: Value, imported: Value): Value
+  /** Returns the imported record under another key, if both must stay. */
+  copy?(local: Value, imported: Value): readonly [key: string, value: Value] | null
 }
 
 const define = <Value extends object>(collection: Collection<Value>): Collection => collection
@@ -130,10 +132,9 @@ export const COLLECTIONS: readonly Collection[] = [
       open: () => window.location.assign(buildLocalizedUrl({ draft: id })),
     }),
     // Each may have edits that the other lacks, so the imported one becomes a copy.
-    merge(local, imported) {
-      if (imported.changedAt !== local.changedAt)
-        storeDraft({ ...imported, id: `${imported.id}-${imported.changedAt}` })
-      return local
+    copy(local, imported) {
+      const id = `${imported.id}-${imported.changedAt}`
+      return imported.changedAt === local.changedAt ? null : [DRAFT_PREFIX + id, { ...imported, id }]
     },
   }),
   ...[PROGRESS_KEY, ...PROGRESS_LIST_KEYS].map((prefix) =>

@@ -214,6 +214,35 @@ describe('a backup', () => {
     expect(listStoredDrafts().map(({ entries }) => entries.length)).toEqual([0, 3])
   })
 
+  test('keeps the edits to the copy of a draft when it is restored again', async () => {
+    await fillStorage()
+    const backup = await createBackup()
+    for (const index of [0, 1]) {
+      const draft = listStoredDrafts()[index]!
+      storeDraft({ ...draft, changedAt: draft.changedAt + 1, entries: [] })
+      await restoreBackup(backup)
+    }
+    expect(listStoredDrafts().map(({ entries }) => entries.length)).toEqual([0, 0, 3])
+  })
+
+  test('is partial if the copy of a draft does not fit', async () => {
+    await fillStorage()
+    const [draft] = listStoredDrafts()
+    const records = { [`vitrine.lesson-draft ${draft!.id}`]: { ...draft, changedAt: 1 } }
+    Object.defineProperty(localStorage, 'setItem', {
+      value() {
+        throw new Error('QuotaExceededError')
+      },
+    })
+    onTestFinished(() => {
+      useUnsavedKeys.setState({}, true)
+      return clearStorage()
+    })
+    expect(await restoreBackup(JSON.stringify({ vitrineBackup: { formatVersion: 1, records } }))).toBe(
+      'partial',
+    )
+  })
+
   test.each([
     ['{"vitrineBackup":{"formatVersion":2}}', 'newer'],
     ['{"vitrineBackup":{"formatVersion":1,"records":{"vitrine.progress":{"formatVersion":2}}}}', 'newer'],
