@@ -59,8 +59,7 @@ export const userFiles = {
   rehearseHint: 'Simulate node failures, drains and rollouts',
   saveFile: (file: string) => `Save ${file}`,
   saveFiles: (count: number) => `Save ${count} changed files`,
-  savesPlaceholders:
-    'Secret values weren’t stored, so a .redacted file has placeholders. Copy the fix into your original.',
+  savesPlaceholders: 'A .redacted file lacks your Secret values. Copy the fix into your original.',
   applyAgain: 'Apply again',
   applied: 'Applied. As with kubectl apply, an object that you remove from the files stays in the cluster.',
   edited: 'Files changed. Apply again to update the cluster.',

@@ -59,7 +59,7 @@ export const userFiles: Texts<typeof english> = {
   rehearseHint: '演练节点宕机、排空和发布',
   saveFile: (file) => `保存 ${file}`,
   saveFiles: (count) => `保存 ${count} 个已修改文件`,
-  savesPlaceholders: '浏览器不保存 Secret 的值，.redacted 文件中只有占位符。请将修复复制到原文件。',
+  savesPlaceholders: '.redacted 文件不含 Secret 的值，请将修复复制到原文件。',
   applyAgain: '再次应用',
   applied: '已应用。与 kubectl apply 相同，从文件中删除的对象仍会保留在集群中。',
   edited: '已修改。再次应用即可查看效果。',

@@ -1,6 +1,7 @@
 // A button that downloads the files that changed when the user accepted suggested fixes. A single file is
 // saved directly, and several are saved as a ZIP file with their paths.
 
+import './save-button.css'
 import { Button } from '../../design/controls/button.tsx'
 import { useLazyTexts } from '../../i18n/use-texts.ts'
 import type { UserApplication } from '../../store/user-files.ts'
@@ -29,12 +30,16 @@ export function SaveButton({ application }: { readonly application: UserApplicat
   if (first === undefined) return null
   const name = baseName(first.path)
   const save = () => (second === undefined ? saveFile(name, readBytes(first)) : void saveZip(files))
+  const button = (
+    <Button variant="strong" shape="lines" onClick={save}>
+      {second === undefined ? texts.saveFile(name) : texts.saveFiles(files.length)}
+    </Button>
+  )
+  if (!files.some(({ isRedacted }) => isRedacted)) return button
   return (
-    <>
-      <Button variant="strong" shape="lines" onClick={save}>
-        {second === undefined ? texts.saveFile(name) : texts.saveFiles(files.length)}
-      </Button>
-      {files.some(({ isRedacted }) => isRedacted) ? <small>{texts.savesPlaceholders}</small> : null}
-    </>
+    <div className="save-redacted">
+      {button}
+      <span>{texts.savesPlaceholders}</span>
+    </div>
   )
 }
