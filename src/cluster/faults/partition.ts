@@ -14,8 +14,8 @@ export const partition: Fault = {
     'zh-CN': '跨越分区的消息都会丢失，但各台机器仍在运行。在本模拟中，TCP 连接 45 秒后超时。',
   },
   labels: {
-    do: { en: 'Cut … off the network', 'zh-CN': '切断 … 的网络' },
-    done: { en: 'cut the network of …', 'zh-CN': '切断了 … 的网络' },
+    do: { en: 'Disconnect …', 'zh-CN': '切断 … 的网络' },
+    done: { en: 'disconnected …', 'zh-CN': '切断了 … 的网络' },
     heal: {
       do: { en: 'Reconnect …', 'zh-CN': '重新连接 …' },
       done: { en: 'reconnected …', 'zh-CN': '重新连接了 …' },

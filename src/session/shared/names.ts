@@ -21,11 +21,11 @@ export const shortName = (key: string): string => key.slice(key.lastIndexOf('/')
 /** The kinds of processes that run on every node. */
 const NODE_PROCESS_KINDS: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'kube-proxy', 'cni'])
 
-/** Returns the display name of a process, such as `kube-scheduler-1` or `the kubelet on node-1`. */
+/** Returns the display name of a process, such as `kube-scheduler-1`, `the kubelet on node-1` or `containerd on node-1`. */
 export function processName(id: string): LocalizedText {
   const [host = '', process = ''] = id.split('/')
   return NODE_PROCESS_KINDS.has(process)
-    ? text(`the ${process} on ${host}`, `${host} 的 ${process}`)
+    ? text(`${process === 'kubelet' ? 'the ' : ''}${process} on ${host}`, `${host} 的 ${process}`)
     : text(id, id)
 }
 
@@ -41,7 +41,7 @@ function formatFaultTarget(target: string): LocalizedText {
   // `a~a,b` means the link from a to b, because a has no link to itself.
   const others = right.split(',').filter((name) => name !== left)
   const [from, to] = [formatSide(left), formatSide(others.join(',') || right)]
-  return text(`${from.en} to ${to.en}`, `${from['zh-CN']} 与 ${to['zh-CN']} 之间`)
+  return text(`the link from ${from.en} to ${to.en}`, `${from['zh-CN']} 与 ${to['zh-CN']} 之间`)
 }
 
 /** Replaces the ellipsis in a template such as "Turn … back on" with the name of a fault's target. */

@@ -180,7 +180,7 @@ function readRequests({ traffic }: Outcome): Value | null {
     }
   const count =
     failed === 0
-      ? text('No request failed', '请求均未失败')
+      ? text('No request to the app failed', '访问应用的请求均未失败')
       : text(`${countOf(failed, 'request')} failed`, `${failed} 个请求失败`)
   return { key: '', amount: failed, text: count }
 }

@@ -63,7 +63,10 @@ function formatSubjects({ kind, name }: SubjectParts, subjects: readonly string[
   const [, program] = name.split('/')
   if (length === 1) return processName(quoteName(name))
   if (program !== undefined)
-    return text(`the ${program}s of ${length} nodes`, `${length} 个节点的 ${program}`)
+    return text(
+      `the ${program === 'kubelet' ? 'kubelets' : `${program} processes`} of ${length} nodes`,
+      `${length} 个节点的 ${program}`,
+    )
   if (length <= MAX_LISTED_NAMES)
     return formatList(subjects.map((subject) => quoteName(parseSubject(subject).name)))
   return kind === ''
