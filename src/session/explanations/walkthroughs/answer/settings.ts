@@ -162,22 +162,20 @@ const describeServiceSetting: Rule = ({ effects }) => {
   return null
 }
 
-/** A cluster without DNS Pods resolves names on its nodes, which a rule reaches by an address or by a port alone. */
-function canResolve(cluster: Snapshot, pod: Pod): boolean {
-  const toEndpoint = (own: Pod | null) => ({
-    pod: own,
-    address: own?.status.podIP ?? pod.status.hostIP ?? '',
-    namespaceLabels: cluster.get('Namespace', '', own?.metadata.namespace ?? '')?.metadata.labels,
+/** The parts of a CoreDNS Pod that an egress rule can select. */
+const DNS_POD = {
+  metadata: { namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
+  spec: { containers: [{ ports: [{ name: 'dns', containerPort: DNS_PORT }] }] },
+} as unknown as Pod
+
+function canReachCoreDns(cluster: Snapshot, client: Pod): boolean {
+  // An `ipBlock` that covers the Pod network covers both Pods.
+  const toEndpoint = (pod: Pod) => ({
+    pod,
+    address: client.status.podIP ?? '',
+    namespaceLabels: cluster.get('Namespace', '', pod.metadata.namespace ?? '')?.metadata.labels,
   })
-  const server = cluster
-    .inNamespace<Pod>('Pod', 'kube-system')
-    .find(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns')
-  const connection = {
-    from: toEndpoint(pod),
-    to: toEndpoint(server ?? null),
-    port: DNS_PORT,
-    protocol: 'UDP',
-  }
+  const connection = { from: toEndpoint(client), to: toEndpoint(DNS_POD), port: DNS_PORT, protocol: 'UDP' }
   return (
     evaluatePolicies(cluster.all<NetworkPolicy>('NetworkPolicy'), 'Egress', connection)?.allowedBy !== null
   )
@@ -190,9 +188,14 @@ const describeBlockedDns: Rule = ({ effects, before, after }) => {
     .inNamespace<Pod>('Pod', object.metadata.namespace)
     .filter(
       (pod) =>
-        isActive(pod) && pod.spec.hostNetwork !== true && canResolve(before, pod) && !canResolve(after, pod),
+        isActive(pod) &&
+        pod.spec.hostNetwork !== true &&
+        canReachCoreDns(before, pod) &&
+        !canReachCoreDns(after, pod),
     )
-  return pods.length === 0 ? null : { kind: 'dns-blocked', object, pods }
+  // Without CoreDNS, each node resolves names for its Pods, and no policy applies to that.
+  const hasCoreDns = after.get('Service', 'kube-system', 'kube-dns') !== undefined
+  return pods.length === 0 ? null : { kind: 'dns-blocked', object, pods, hasCoreDns }
 }
 
 const describeNodeName: Rule = (comparison) => {

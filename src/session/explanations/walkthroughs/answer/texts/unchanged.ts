@@ -72,6 +72,7 @@ const REFERENCE_RULES = {
 type ReferenceId = keyof typeof REFERENCE_RULES
 
 const REFERENCE_HEADINGS: Partial<Record<ReferenceId, LocalizedText>> = {
+  networkPolicy: text('The policy applies at once, without restarting any Pod', '策略立即生效，不会重启 Pod'),
   variables: text('Environment variables keep their old values', '环境变量仍是旧值'),
   subPath: text('A file mounted with subPath keeps its old content', '用 subPath 挂载的文件仍是旧内容'),
   mount: text('Mounted files follow the change, without a restart', '挂载的文件随之更新，Pod 不会重启'),
