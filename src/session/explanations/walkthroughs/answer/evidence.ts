@@ -74,7 +74,11 @@ function pickLines(command: string, lines: readonly string[], clues: Clues): rea
     .toSorted((a, b) => rate(b, clues) - rate(a, clues) || b.length - a.length)
   if (best === undefined) return []
   const isNarrow = header !== undefined && Math.max(header.length, best.length) <= MAX_TABLE_WIDTH
-  return isNarrow ? [header, best] : [best.trim().replaceAll(/ {3,}/g, '  ')]
+  if (isNarrow) return [header, best]
+  // A field without a value looks cut off, unless it stands between its neighbors.
+  const index = lines.indexOf(best)
+  const shown = /:\s*$/.test(best) ? lines.slice(Math.max(0, index - 1), index + 2) : [best]
+  return shown.map((line) => line.trim().replaceAll(/ {3,}/g, '  '))
 }
 
 /** Keeps only whole words, because redaction wouldn't recognize a part of a secret. */
