@@ -239,7 +239,7 @@ export const HEADINGS: readonly (readonly [pattern: RegExp, statement: string, c
     ['{a} scales {s} from (\\d+) to (\\d+)', 'scaled $3 → $4', '从 $3 改为 $4'],
     ['{a} assigns {s} to nodes', 'scheduled', '分配节点'],
     ['{a} assigns {s} to (\\S+)', 'scheduled to $3', '分配到 $3'],
-    ['{a} restarts the container in {s}', 'container restarted', '重启'],
+    ['{a} restarts a container in {s}', 'container restarted', '重启'],
     ['{a} cordons {s}', 'cordoned', '禁止'],
     ['{a} uncordons {s}', 'uncordoned', '恢复'],
     ['{a} binds {s}', 'bound', '绑定'],

@@ -214,7 +214,8 @@ function diagnoseCrashLoop(
     startedAt,
     finishedAt,
   } = state?.terminated ?? lastState?.terminated ?? {}
-  const crashEffect = (causes: Findings) => effectFinding('pod-crashes', subjectOf(pod), {}, causes)
+  const isAlone = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0) === 1
+  const crashEffect = (causes: Findings) => effectFinding('pod-crashes', subjectOf(pod), { isAlone }, causes)
   const aspect = behaviorAspect(name)
   const { stub } = cluster.behaviorOf(container, pod.metadata.annotations)
   if (reason === 'OOMKilled') {
@@ -251,7 +252,6 @@ function diagnoseCrashLoop(
       : diagnoseProbeFailure(cluster, pod, name, probe, failure)
     return effectFinding('pod-killed', subjectOf(pod), {}, causes)
   }
-  const isAlone = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0) === 1
   const program = isAlone ? {} : { container: { name, phrase: nameContainer(pod.spec, name) } }
   const variable = stub === undefined ? findMissingEnvVar(container) : null
   if (variable !== null)

@@ -190,8 +190,13 @@ export const INTERMEDIATE_CAUSES = {
     ),
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
-  'pod-crashes': (subject) => ({
-    text: text(`${subject.en} ${subject.verb('keeps', 'keep')} exiting`, `${subject.zh} 反复退出`),
+  'pod-crashes': (subject, { isAlone }: { isAlone: boolean }) => ({
+    text: isAlone
+      ? text(`${subject.en} ${subject.verb('keeps', 'keep')} exiting`, `${subject.zh} 反复退出`)
+      : text(
+          `${subject.en} ${subject.verb('has', 'each have')} a container that keeps exiting`,
+          `${subject.zh} 中有容器反复退出`,
+        ),
     why: text(
       'The kubelet restarts a container that exits. By default the delay doubles, up to five minutes (CrashLoopBackOff).',
       '容器退出后，kubelet 会重启它。退避时间逐次翻倍，默认最长 5 分钟，期间显示 CrashLoopBackOff。',

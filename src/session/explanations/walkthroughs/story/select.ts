@@ -76,6 +76,12 @@ function mergeRepeats(
   return [{ lead, played, covered, turns: times.length - 1, isSlowing, parent: null }]
 }
 
+function followsOwnRepeat({ parent, signature, at }: Candidate): boolean {
+  for (let cause = parent; cause !== null; cause = cause.parent)
+    if (cause.signature === signature && cause.at > at) return true
+  return false
+}
+
 function foldRepeats(candidates: readonly Candidate[]): readonly Selection[] {
   return [false, true].flatMap((isLater) => {
     const own = candidates.filter((candidate) => candidate.isLater === isLater)
@@ -83,7 +89,9 @@ function foldRepeats(candidates: readonly Candidate[]): readonly Selection[] {
     const isFirst = (candidate: Candidate): boolean => firsts.get(candidate.signature) === candidate
     const repeats = own.filter((candidate) => !isFirst(candidate))
     // A lone repeat isn't a cycle, and its own heading says more.
-    const isCycle = repeats.filter(({ weight }) => weight >= WEIGHT.change).length > 1
+    const hasTurns = repeats.filter(({ weight }) => weight >= WEIGHT.change).length > 1
+    // Turns that overlap, so that a repeat has caused the first one, can't be told one after another.
+    const isCycle = hasTurns && ![...firsts.values()].some(followsOwnRepeat)
     return isCycle
       ? [...toSelections(own.filter(isFirst)), ...mergeRepeats(repeats, firsts)]
       : toSelections(own)

@@ -45,7 +45,7 @@ const HEADINGS: Partial<Record<EffectType, readonly [string, string]>> = {
   'pod-succeeded': ['{s} succeed(s)', '{s}运行成功'],
   'pod-failed': ['{a} marks {s} as Failed', '{a}把{s}标为 Failed'],
   exited: ['A container exits in {s}', '{s}中有容器退出'],
-  restarted: ['The kubelet restarts the container in {s}', 'kubelet 重启{s}的容器'],
+  restarted: ['The kubelet restarts a container in {s}', 'kubelet 重启{s}中的容器'],
   reused: ['{a} reuses {s}', '{a}重新启用{s}'],
   cordoned: ['{a} cordons {s}', '{a}禁止向{s}调度'],
   uncordoned: ['{a} uncordons {s}', '{a}恢复向{s}调度'],
@@ -193,14 +193,15 @@ const PULL_FAILURE = text(
   'kubelet 无法拉取镜像，会不断重试，间隔逐次延长。等待期间，kubectl 显示 ImagePullBackOff。',
 )
 
-function explain(effect: Effect): LocalizedText {
+function explain(effect: Effect, analysis: Analysis): LocalizedText {
   if (effect.type === 'pod-ready') return explainReadiness(effect)
   if (
     effect.type === 'pod-waiting' &&
     /^(?:ErrImagePull|ImagePullBackOff)$/.test(findWaitingReason(effect.round.object as Pod) ?? '')
   )
     return PULL_FAILURE
-  if (effect.type === 'nominated') return explainChange(effect.round, effect.type)
+  if (effect.type === 'nominated' || concludesDecision(effect, analysis))
+    return explainChange(effect.round, effect.type as ChangeType)
   if (effect.type === 'stop-signal') return explainStop(effect)
   if (isNodeAction(effect)) return explainNodeAction(effect).detail
   const isReport = effect.round.write.subresource === 'status' && effect.round.object.kind !== 'Node'
@@ -214,7 +215,7 @@ function explain(effect: Effect): LocalizedText {
 }
 
 /** Says why nodes were left out. For Pods on several nodes, one Pod's scores would say nothing about the others. */
-function explainPlacement({ members, last }: Group): LocalizedText {
+function explainPlacement({ members, last }: Group, analysis: Analysis): LocalizedText {
   const nodes = formatList(
     [...new Set(members.map(({ round }) => String(specOf(round.object).nodeName)))].sort(),
   )
@@ -224,7 +225,7 @@ function explainPlacement({ members, last }: Group): LocalizedText {
   )
   return joinSentences(
     nodes.en === specOf(last.round.object).nodeName
-      ? explain(last)
+      ? explain(last, analysis)
       : text(
           `It filters and scores the nodes for one Pod at a time, and picks ${nodes.en}.`,
           `调度器逐个为 Pod 过滤节点并打分，选中了 ${nodes['zh-CN']}。`,
@@ -238,6 +239,18 @@ function explainPlacement({ members, last }: Group): LocalizedText {
   )
 }
 
+/** True if removing the last finalizer only concludes a decision that has led to other changes, which tell its reason. */
+const concludesDecision = ({ type, round: { write, stored } }: Effect, { tree }: Analysis): boolean =>
+  type === 'removed' &&
+  write.request.message.request.method !== 'DELETE' &&
+  write.decision !== null &&
+  tree.major.some(
+    (other) =>
+      other.type !== type &&
+      other.round.write.decision?.seq === write.decision?.seq &&
+      other.round.stored.seq < stored.seq,
+  )
+
 export function describeEffects(group: Group, analysis: Analysis): Description {
   const { type, round } = group.last
   const sentence = describeGroup(group, analysis.rollouts)
@@ -246,7 +259,7 @@ export function describeEffects(group: Group, analysis: Analysis): Description {
     title: sentence.title,
     heading: buildHeading(group, analysis, sentence.text),
     mention: buildHeading(group, analysis, sentence.text, round.object.kind === 'Pod' ? thePod : undefined),
-    detail: type === 'scheduled' ? explainPlacement(group) : explain(group.last),
+    detail: type === 'scheduled' ? explainPlacement(group, analysis) : explain(group.last, analysis),
   }
   return type === 'rules' ? describeRules(group, analysis, description) : description
 }

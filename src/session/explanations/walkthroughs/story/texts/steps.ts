@@ -48,7 +48,7 @@ function describeRepeats({ lead, played, covered, isSlowing }: Selection, turns:
     detail: joinSentences(
       counts.length > 1
         ? text(
-            `These cycles ${formatLocalizedList(counts).en}.`,
+            `${turns === 1 ? 'It goes on to' : 'These cycles'} ${formatLocalizedList(counts).en}.`,
             `其间又${counts.map((count) => count['zh-CN']).join('，')}。`,
           )
         : text(`In the last cycle, ${lowerArticle(en)}.`, `最后一轮中，${chinese}。`),

@@ -7,9 +7,9 @@ import { formatLocalizedList } from '../../../../shared/names.ts'
 import { quoteName } from '../../../../shared/quote-value.ts'
 import type { Recorded } from '../../../causality/rounds.ts'
 import type { Group } from '../../commands/effects.ts'
-import { countObjects } from '../../commands/effects.ts'
 import { compose } from '../../commands/texts/format.ts'
 import { nameSubject } from '../../commands/texts/titles.ts'
+import { countOf } from '../../texts/phrases.ts'
 import type { Description } from '../candidate.ts'
 
 const MAX_NAMED_OBJECTS = 3
@@ -53,7 +53,8 @@ export function describeLocalCommand(machine: string | null): Description {
 
 /** Describes a command's writes to objects of several kinds. */
 export function describeWrites(groups: readonly Group[]): Description {
-  const count = groups.reduce((sum, group) => sum + countObjects(group), 0)
+  const count = new Set(groups.flatMap(({ members }) => members.map(({ round }) => round.key))).size
+  const subjects = [...new Map(groups.map(nameSubject).map((name) => [name.en, name])).values()]
   const types = groups.map(({ last }) => last.type)
   const actor = quoteName(groups[0]?.last.actor ?? '')
   const isDeletion = types.every((type) => type === 'marked' || type === 'removed')
@@ -61,14 +62,14 @@ export function describeWrites(groups: readonly Group[]): Description {
     ? ['creates', 'created', '创建']
     : ['writes', 'written', '写入']
   const [verb, participle, chinese] = isDeletion ? ['deletes', 'deleted', '删除'] : writeVerb
-  const names = formatLocalizedList(groups.slice(0, MAX_NAMED_OBJECTS).map(nameSubject))
-  const isCut = groups.length > MAX_NAMED_OBJECTS
+  const names = formatLocalizedList(subjects.slice(0, MAX_NAMED_OBJECTS))
+  const isCut = subjects.length > MAX_NAMED_OBJECTS
   return {
-    title: text(`${count} objects ${participle}`, `${chinese} ${count} 个对象`),
-    heading: text(`${actor} ${verb} ${count} objects`, `${actor} ${chinese} ${count} 个对象`),
+    title: text(`${countOf(count, 'object')} ${participle}`, `${chinese} ${count} 个对象`),
+    heading: text(`${actor} ${verb} ${countOf(count, 'object')}`, `${actor} ${chinese} ${count} 个对象`),
     detail: compose(
-      `Each is a separate request${isCut ? ', including' : ':'} ${names.en}.`,
-      `每个对象都是一个独立的请求${isCut ? '，包括' : '：'}${names['zh-CN']}。`,
+      `Each write is a separate request${isCut ? ', including' : ':'} ${names.en}.`,
+      `每次写入都是一个独立的请求${isCut ? '，包括' : '：'}${names['zh-CN']}。`,
     ),
   }
 }
