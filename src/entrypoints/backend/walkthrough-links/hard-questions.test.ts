@@ -16,6 +16,7 @@ test.each(Object.entries(HARD_QUESTIONS))('%s', (_title, question) => {
   const session = startPage.forkAside()
   const { subject, error } = runLinkActions(session, question.actions)
   expect(error).toBeNull()
+  if (question.later !== undefined) expect(runLinkActions(session, question.later).error).toBeNull()
   const { steps, answer, evidence } = tell(session, subject!.seq, false)
   const texts = [
     ...steps.flatMap(({ heading, detail }) => [heading, detail]),

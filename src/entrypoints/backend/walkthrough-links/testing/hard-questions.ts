@@ -4,6 +4,8 @@ import type { LinkAction } from '../../../../session/protocol/walkthrough-link.t
 
 export interface HardQuestion {
   readonly actions: readonly LinkAction[]
+  /** These follow the subject, which is the last of `actions`. */
+  readonly later?: readonly LinkAction[]
   readonly heading: RegExp
   /** Matches the summary, the facts or the steps. */
   readonly says?: RegExp
@@ -31,6 +33,13 @@ const nginx = (rest = ''): string => `containers: [{name: web, image: "nginx:1.2
 const busybox = (name: string, script: string): string =>
   `{name: ${name}, image: busybox, command: [sh, -c, "${script}"]}`
 const requestCpu = (cpu: string): string => nginx(`, resources: {requests: {cpu: ${cpu}}}`)
+const allowEgress = (rules: string): LinkAction =>
+  apply(
+    'networking.k8s.io/v1',
+    'NetworkPolicy',
+    'egress',
+    `spec: {podSelector: {}, policyTypes: [Egress], egress: [${rules}]}`,
+  )
 
 const STORAGE = 'accessModes: [ReadWriteOnce], storageClassName: manual'
 const CLAIM = apply(
@@ -187,6 +196,7 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
   '--cascade=orphan': {
     actions: [run('kubectl delete rs -l app=shop --cascade=orphan')],
     heading: /^With --cascade=orphan, 3 Pods outlived their ReplicaSet/,
+    omits: /so they outlive it.*so they outlive it/s,
   },
   sessionAffinity: {
     actions: [run(`kubectl patch service shop -p '{spec: {sessionAffinity: ClientIP}}'`)],
@@ -204,7 +214,9 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
   },
   'two containers on one port': {
     actions: [pod('two', 'containers: [{name: a, image: "nginx:1.27"}, {name: b, image: "nginx:1.27"}]')],
-    heading: /container b exits with code 1/,
+    heading: /^Container b of Pod two exits with code 1/,
+    says: /Pod two has a container that keeps exiting/,
+    omits: /Pod two keeps exiting|restarts the container in/,
     evidence: /^kubectl logs pod\/two -c b\n.*Address (already )?in use/,
   },
   'a failing init container': {
@@ -361,15 +373,76 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
     omits: /Within a minute/,
   },
   'an egress policy without DNS': {
+    actions: [allowEgress('')],
+    heading: /^With CoreDNS, NetworkPolicy egress would also block DNS/,
+    says: /names still resolve/,
+  },
+  'an egress policy that allows CoreDNS by its labels': {
     actions: [
-      apply(
-        'networking.k8s.io/v1',
-        'NetworkPolicy',
-        'egress',
-        'spec: {podSelector: {}, policyTypes: [Egress]}',
+      allowEgress(
+        '{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}]}',
       ),
     ],
-    heading: /^NetworkPolicy egress also blocks DNS for 3 Pods/,
+    heading: /^The policy applies at once/,
+    omits: /DNS/,
+  },
+  'a lookup under an egress policy, without CoreDNS': {
+    actions: [
+      pod('client', `containers: [${busybox('main', 'sleep 3600')}]`),
+      allowEgress('{to: [{podSelector: {}}]}'),
+      run('kubectl exec client -- wget -T 3 -qO- shop'),
+    ],
+    heading: /responded with 200 through Service shop/,
+  },
+  'a drain that replaces Pods on two nodes': {
+    actions: [
+      workload('Deployment', 'web', nginx(), 'replicas: 3, '),
+      run('kubectl drain node-2 --ignore-daemonsets'),
+    ],
+    heading: /^Deployment shop replaced 1 Pod/,
+    omits: /A new Pod on/,
+  },
+  'a second node without power, and two Pods on it': {
+    actions: [run('kubectl scale deployment shop --replicas=6'), off('node-2'), wait('10s'), off('node-3')],
+    heading: /^Deployment shop replaced 2 Pods/,
+    says: /2 old Pods stay Terminating.*Meanwhile, \d+ requests.*because node-2 and node-3 are powered off/s,
+    omits: /Also, /,
+  },
+  'a scale-up while every node is cordoned': {
+    actions: [run('kubectl cordon node-1 node-2 node-3'), run('kubectl scale deployment shop --replicas=5')],
+    heading: /^node-1, node-2 and node-3 are cordoned/,
+    omits: /Also, |SchedulingDisabled\./,
+  },
+  'a deletion that a scale-down overtakes': {
+    actions: [run(`${DELETE_POD} --wait=false`), wait('100ms')],
+    later: [run('kubectl scale deployment shop --replicas=1')],
+    heading: /^Deployment shop has 1\/1 Pods ready/,
+    omits: /went from|Scaling/,
+  },
+  'a scale-down during which another Pod is deleted': {
+    actions: [run('kubectl scale deployment shop --replicas=2'), wait('10ms')],
+    later: [run('kubectl delete $(kubectl get pods -l app=shop -o name | tail -n 1)')],
+    heading: /^Deployment shop has 2\/2 Pods ready/,
+    omits: /other Pods keep running/,
+  },
+  'a deletion of all Pods': {
+    actions: [run('kubectl delete pods --all')],
+    heading: /^Deployment shop replaced 3 Pods/,
+    omits: /same cycle/,
+  },
+  'two writes to one object': {
+    actions: [
+      run(
+        'kubectl create deployment web --image=nginx:1.27 && kubectl expose deployment web --port=80 && kubectl scale deployment web --replicas=3',
+      ),
+    ],
+    heading: /^Deployment web has 3\/3 Pods ready/,
+    says: /writes 2 objects\n.*: Deployment web and Service web\./,
+  },
+  'a Service without endpoints': {
+    actions: [run('kubectl delete deployment shop')],
+    heading: /^Every request to Service shop now fails/,
+    evidence: /\nNodePort: .+\nEndpoints:\nSession Affinity: +None$/,
   },
   'a toleration that expires for each replacement': {
     actions: [

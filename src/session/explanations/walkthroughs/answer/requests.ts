@@ -103,7 +103,13 @@ function describeTraffic(change: TrafficChange, comparison: Comparison): readonl
       wasFailing,
     })
   if (current !== 'serving') return rate('requests', { kind: 'requests-failing', service, wasFailing })
-  if (wasFailing) return rate('requests', { kind: 'requests-recovered', service })
+  if (wasFailing) {
+    const recovered = { kind: 'requests-recovered', service } as const
+    // A second failure has cost requests of its own, and hasn't brought about the recovery.
+    return count > 0 && listNewChains(comparison).some(isFailure)
+      ? rate('requests', { kind: 'requests-failed', service, count, period: 'overlap' }, recovered)
+      : rate('requests', recovered)
+  }
   if (count === 0) return rate('remark', { kind: 'requests-served', service })
   const span = findFailureSpan(comparison, service)
   const reason = span && explainFailures(comparison, service, span)

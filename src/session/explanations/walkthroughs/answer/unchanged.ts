@@ -106,14 +106,14 @@ const explainBudget: WorkloadRule = ({ removed }, { after, analysis }) => {
 }
 
 const explainReplicas: WorkloadRule = (
-  { object, previous, current, removed, added, kept, desired },
+  { object, previous, current, removed, added, kept, desired, isScaled, hasOtherLosses },
   { effects },
 ) => {
   if (previous === undefined || current === undefined || !['Deployment', 'StatefulSet'].includes(object.kind))
     return null
   if (effects.some(({ type }) => type === 'template')) return null
   if (getDesiredReplicas(previous) !== desired)
-    return kept.length === 0 ? null : { kind: 'no-rollout', object }
+    return isScaled && kept.length > 0 && !hasOtherLosses ? { kind: 'no-rollout', object } : null
   const isDeletedByUser = effects.some(
     (effect) =>
       isUserWrite(effect) &&

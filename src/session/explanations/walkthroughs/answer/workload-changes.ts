@@ -31,6 +31,10 @@ export interface WorkloadChange {
   readonly working: number
   readonly wasWorking: number
   readonly desired: number
+  /** True if `desired` has changed, and not only because of other work. */
+  readonly isScaled: boolean
+  /** True if other work has ended one of the Pods that it had. */
+  readonly hasOtherLosses: boolean
 }
 
 export const countRestarts = ({ view }: Snapshot, { metadata }: Pod): number =>
@@ -68,6 +72,8 @@ interface OwnPods {
   /** Those that it ended, or took from their owner. */
   readonly ended: ReadonlySet<string>
   readonly created: readonly Pod[]
+  /** The workloads whose number of replicas it set. */
+  readonly scaled: ReadonlySet<string>
 }
 
 const endsMembership = ({ before, object, stored }: Round): boolean =>
@@ -78,7 +84,7 @@ const endsMembership = ({ before, object, stored }: Round): boolean =>
 function compareWorkload(
   object: Workload,
   { before, after }: Pick<Comparison, 'before' | 'after'>,
-  { touched, ended, created }: OwnPods,
+  { touched, ended, created, scaled }: OwnPods,
 ): WorkloadChange {
   const [previous, current] = [before, after].map((cluster) =>
     cluster.get<Workload>(object.kind, object.metadata.namespace, object.metadata.name),
@@ -93,6 +99,7 @@ function compareWorkload(
   const [own = [], others = []] = [true, false].map((isOwn) =>
     pods.filter(({ metadata: { uid } }) => !oldUids.has(uid) && touched.has(uid) === isOwn),
   )
+  const desired = current === undefined ? 0 : getDesiredReplicas(current)
   const lost = created.filter((pod) => !uids.has(pod.metadata.uid) && after.workloadOf(pod) === current)
   return {
     object: current ?? previous ?? object,
@@ -110,7 +117,10 @@ function compareWorkload(
     ready: pods.filter(isReady).length,
     working: countWorking(after, pods),
     wasWorking: countWorking(before, oldPods),
-    desired: current === undefined ? 0 : getDesiredReplicas(current),
+    desired,
+    isScaled:
+      previous !== undefined && getDesiredReplicas(previous) !== desired && scaled.has(object.metadata.uid),
+    hasOtherLosses: kept.length + removed.length < oldPods.length,
   }
 }
 
@@ -135,6 +145,14 @@ export function listWorkloadChanges(comparison: Comparison): readonly WorkloadCh
     created: rounds.flatMap(({ before: old, object }) =>
       old === null && object.metadata.ownerReferences ? (object as Pod) : [],
     ),
+    scaled: new Set(
+      effects.flatMap(({ round: { before: old, object } }) =>
+        WORKLOAD_KINDS.includes(object.kind) &&
+        (old === null || getDesiredReplicas(old as Workload) !== getDesiredReplicas(object as Workload))
+          ? object.metadata.uid
+          : [],
+      ),
+    ),
   }
   const lacksPods = ({ working, desired }: WorkloadChange): number => Number(working < desired)
   return (all.every(isSystem) ? all : all.filter((workload) => !isSystem(workload)))
@@ -152,6 +170,10 @@ export function compareAllWorkloads(before: Snapshot, after: Snapshot): readonly
     objects.filter((object) => !controllerOf(object)).map((object) => [subjectOf(object), object]),
   )
   return [...workloads.values()].map((workload) =>
-    compareWorkload(workload as Workload, { before, after }, { touched: uids, ended: uids, created: [] }),
+    compareWorkload(
+      workload as Workload,
+      { before, after },
+      { touched: uids, ended: uids, created: [], scaled: uids },
+    ),
   )
 }

@@ -98,32 +98,30 @@ const describeRollout: Rule = (change, comparison) => {
 }
 
 const describeScaling: Rule = (change, comparison) => {
-  const { object, previous, added, desired } = change
+  const { object, previous, added } = change
   if (!isReplicated(object)) return null
   const status = describeStatus(added, comparison)
   if (previous === undefined)
     return status === null ? [countReady(change), locate(added, comparison)] : [status, countReady(change)]
   const from = getDesiredReplicas(previous)
-  return from === desired ? null : [{ kind: 'scaled', ...toReadiness(change), from }, status]
+  return change.isScaled ? [{ kind: 'scaled', ...toReadiness(change), from }, status] : null
 }
 
-/** Says what is left of a replaced Pod. */
-function describeRemains(object: Pod, { after }: Comparison): Claim | null {
-  const remains = after.find(object)
-  if (remains === undefined)
-    return isActuallyRunning(after, object) ? { kind: 'old-pod', object, state: 'running' } : null
-  if (!isTerminating(remains))
-    return { kind: 'old-pod', object, state: isActive(remains) ? 'released' : 'failed' }
-  return {
-    kind: 'old-pod',
-    object,
-    state: isReporting(after.view, object.spec.nodeName ?? '') ? 'terminating' : 'unconfirmed',
+/** Says what is left of the replaced Pods: of the first that has left something, and of those like it. */
+function describeRemains(pods: readonly Pod[], { after }: Comparison): Claim | null {
+  const readState = (pod: Pod): Claim<'old-pods'>['state'] | null => {
+    const remains = after.find(pod)
+    if (remains === undefined) return isActuallyRunning(after, pod) ? 'running' : null
+    if (!isTerminating(remains)) return isActive(remains) ? 'released' : 'failed'
+    return isReporting(after.view, pod.spec.nodeName ?? '') ? 'terminating' : 'unconfirmed'
   }
+  const state = pods.map(readState).find(Boolean)
+  return state ? { kind: 'old-pods', objects: pods.filter((pod) => readState(pod) === state), state } : null
 }
 
 function findManner(
   { removed: [old, ...others], added: [successor] }: WorkloadChange,
-  { after, analysis }: Comparison,
+  { after, analysis, effects }: Comparison,
 ): Claim<'replaced'>['manner'] {
   if (old === undefined || successor === undefined || others.length > 0) return null
   const isDeleted = analysis.tree.roots.some(
@@ -136,7 +134,12 @@ function findManner(
   if (isDeleted) return 'deleted'
   if (remains !== undefined && isActive(remains)) return 'released'
   const hasService = after.all<Service>('Service').some((service) => selectsPod(service, successor))
-  return node !== old.spec.nodeName && hasService ? { node } : null
+  // "A new Pod" must be the only one, because the map may highlight any of them.
+  const isOnlyNewPod = effects.every(
+    ({ type, round: { object } }) =>
+      type !== 'created' || object.kind !== 'Pod' || object.metadata.uid === successor.metadata.uid,
+  )
+  return node !== old.spec.nodeName && hasService && isOnlyNewPod ? { node } : null
 }
 
 const describeReplacement: Rule = (change, comparison) => {
@@ -164,7 +167,7 @@ const describeReplacement: Rule = (change, comparison) => {
   const interim = after.podsOf(object).filter((pod) => isTerminating(pod) && before.find(pod) === undefined)
   const caveats: readonly (Claim | null)[] = [
     describeStatus(added, comparison),
-    describeRemains(old, comparison),
+    describeRemains(removed, comparison),
     interim.length === 0 ? null : { kind: 'interim-pods', objects: interim },
   ]
   const [micros, manner] = [measureReadiness(added, comparison), findManner(change, comparison)]

@@ -121,16 +121,17 @@ export const WORKLOAD_CHECKS: Checks<keyof typeof WORKLOAD_WORDINGS> = {
     ),
   'replacement-loop': ({ lost }, facts) =>
     lost.every((pod) => listOwn(facts, pod)[0]?.before === null && isDeleted(facts.after.get(pod))),
-  'old-pod': ({ object, state }, { after, trace }) => {
-    const pod = after.get(object)
-    const node = after.getNode(String(read(pod, 'spec.nodeName')))
-    if (pod === undefined) return state === 'running' && after.isRunning(object)
-    if (!isDeleted(pod)) return state === (isLive(pod) ? 'released' : 'failed')
-    const isHealthy =
-      readCondition(node, 'Ready') === 'True' &&
-      trace.commands.every(({ fault, line }) => !fault && !/ssh/.test(line ?? ''))
-    return state === 'terminating' || (state === 'unconfirmed' && !isHealthy)
-  },
+  'old-pods': ({ objects, state }, { after, trace }) =>
+    objects.every((object) => {
+      const pod = after.get(object)
+      const node = after.getNode(String(read(pod, 'spec.nodeName')))
+      if (pod === undefined) return state === 'running' && after.isRunning(object)
+      if (!isDeleted(pod)) return state === (isLive(pod) ? 'released' : 'failed')
+      const isHealthy =
+        readCondition(node, 'Ready') === 'True' &&
+        trace.commands.every(({ fault, line }) => !fault && !/ssh/.test(line ?? ''))
+      return state === 'terminating' || (state === 'unconfirmed' && !isHealthy)
+    }),
   'interim-pods': ({ objects }, { before, after }) =>
     objects.every(
       (pod) => before.get(pod) === undefined && after.read(pod, 'metadata.deletionTimestamp') !== undefined,

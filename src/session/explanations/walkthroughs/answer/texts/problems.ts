@@ -6,6 +6,8 @@ import type { ProblemKind } from '../../../../protocol/problem-kinds.ts'
 import type { Problem } from '../../../../protocol/problem-view.ts'
 import { getFirstSentence } from '../../../../shared/first-sentence.ts'
 import { quoteName } from '../../../../shared/quote-value.ts'
+import { buildSubjectPhrase } from '../../../diagnosis/subject-phrase.ts'
+import { describeProblem } from '../../../diagnosis/texts/index.ts'
 import { compose } from '../../commands/texts/format.ts'
 import { describeRootCause, simplifyMarkup, toClause, toSentence } from '../../commands/texts/problems.ts'
 import { countWords } from '../../pace.ts'
@@ -155,7 +157,8 @@ function explainAggravation(chain: Chain, earlier: Chain): LocalizedText {
 
 /** The evidence shows a component's message in full, so a long one gives way to the rule. */
 function describeDetail(detail: LocalizedText | undefined, rule: LocalizedText | null): LocalizedText | null {
-  if (detail === undefined) return rule
+  // A single word, such as a status, makes no sentence.
+  if (detail === undefined || /^\w+$/.test(detail.en)) return rule
   if (!detail.en.startsWith('`')) return toSentence(detail)
   return rule !== null && countWords(detail) > MAX_HEADING_WORDS
     ? rule
@@ -168,18 +171,34 @@ function describeReason(chain: Chain): LocalizedText | null {
   return cause ? compose(`The cause is that ${cause.en}.`, `原因是${cause['zh-CN']}。`) : null
 }
 
+/** The diagnosis gives each machine a root cause of its own, so that each has a fix. None of them alone is the reason. */
+function mergeMachines({ chain, others }: Problems): Chain {
+  const root = chain.at(-1)
+  if (root?.kind !== 'no-power' && root?.kind !== 'cordoned') return chain
+  const subjects = [chain, ...others].flatMap((own) =>
+    own.at(-1)?.kind === root.kind && identify(own[0]) === identify(chain[0])
+      ? (own.at(-1)?.subjects ?? [])
+      : [],
+  )
+  const merged = [...new Set(subjects)].sort()
+  const { text: cause } = describeProblem(root.kind, buildSubjectPhrase(merged), {})
+  return [...chain.slice(0, -1), { ...root, subjects: merged, text: cause }]
+}
+
 /** Explains the first chain, and names the other symptoms and root causes. */
 function describeProblems(claim: Problems): Wording {
-  const { chain: first, others: rest, earlier } = claim
-  const mentioned = new Set([first[0], first.at(-1)].map(identify))
+  const [first, { others: rest, earlier }] = [mergeMachines(claim), claim]
+  const root = first.at(-1)
+  const roots = root?.subjects.map((subject) => ({ ...root, subject })) ?? []
+  const mentioned = new Set([first[0], root, ...roots].map(identify))
   const causes: LocalizedText[] = []
   const symptoms: LocalizedText[] = []
   for (const chain of rest) {
-    const root = chain.at(-1)
-    const [hasSymptom, hasRoot] = [chain[0], root].map((line) => mentioned.has(identify(line)))
-    mentioned.add(identify(chain[0])).add(identify(root))
+    const last = chain.at(-1)
+    const [hasSymptom, hasRoot] = [chain[0], last].map((line) => mentioned.has(identify(line)))
+    mentioned.add(identify(chain[0])).add(identify(last))
     if (!hasSymptom) symptoms.push(hasRoot ? describeSymptom(chain) : summarizeChain(chain))
-    else if (!hasRoot && root !== undefined) causes.push(toClause(describeRootCause(root)))
+    else if (!hasRoot && last !== undefined) causes.push(toClause(describeRootCause(last)))
   }
   const list = mapLanguages((language) =>
     causes
@@ -195,7 +214,7 @@ function describeProblems(claim: Problems): Wording {
     Math.max(0, others.length - MAX_OTHER_PROBLEMS) + Math.max(0, causes.length - MAX_OTHER_PROBLEMS)
   const main = earlier === null ? explainChain(first) : explainAggravation(first, earlier)
   const explanation = joinSentences(main, ...others.slice(0, MAX_OTHER_PROBLEMS))
-  const [heading, root] = [headChain(first), first.at(-1) ?? first[0]]
+  const heading = headChain(first)
   const reason = describeReason(first)
   return {
     heading,
@@ -234,7 +253,7 @@ export const PROBLEM_WORDINGS = {
     return {
       ...wording,
       heading: claim.serving === null ? symptom : contrast,
-      gist: describeReason(claim.chain) ?? undefined,
+      gist: describeReason(mergeMachines(claim)) ?? undefined,
     }
   },
   resolved: ({ chain }: Pick<Problems, 'chain'>) => {

@@ -79,19 +79,22 @@ function headReplacement(claim: Replacement): LocalizedText {
   return text(`A new Pod on ${node} took over after ${en}`, `${zh}后，${node} 上的新 Pod 接替了旧 Pod`)
 }
 
+/** Each state has an English predicate for one Pod, one for several, and a Chinese one. */
 const OLD_POD_STATES = {
-  running: text('The old Pod’s containers are still running.', '旧 Pod 的容器仍在运行。'),
-  released: text(
-    'The old Pod still exists, outside the workload.',
-    '旧 Pod 仍然存在，但已不归该工作负载管理。',
-  ),
-  failed: text('The old Pod stays in the API as Failed.', '旧 Pod 以 Failed 状态留在 API 中。'),
-  terminating: text('The old Pod is still Terminating.', '旧 Pod 仍处于 Terminating。'),
-  unconfirmed: text(
-    'The old Pod stays Terminating until its kubelet responds.',
-    'kubelet 恢复上报之前，旧 Pod 一直处于 Terminating。',
-  ),
-}
+  running: ['still has running containers', 'still have running containers', '的容器仍在运行'],
+  released: [
+    'still exists, outside the workload',
+    'still exist, outside the workload',
+    '仍然存在，但已不归该工作负载管理',
+  ],
+  failed: ['stays in the API as Failed', 'stay in the API as Failed', '以 Failed 状态留在 API 中'],
+  terminating: ['is still Terminating', 'are still Terminating', '仍处于 Terminating'],
+  unconfirmed: [
+    'stays Terminating until its kubelet responds',
+    'stay Terminating until their kubelet responds',
+    '在 kubelet 恢复上报之前一直处于 Terminating',
+  ],
+} as const
 
 export const WORKLOAD_WORDINGS = {
   'ready-count': (claim: Readiness) => state(countReady(claim).en, countReady(claim)['zh-CN']),
@@ -214,7 +217,12 @@ export const WORKLOAD_WORDINGS = {
         `已有 ${lost.length} 个替换的 Pod 相继被删除。`,
       ),
     ),
-  'old-pod': (claim: About<{ state: keyof typeof OLD_POD_STATES }>) => OLD_POD_STATES[claim.state],
+  'old-pods': (claim: AboutAll<{ state: keyof typeof OLD_POD_STATES }>) => {
+    const [{ length }, [singular, plural, chinese]] = [claim.objects, OLD_POD_STATES[claim.state]]
+    return length === 1
+      ? text(`The old Pod ${singular}.`, `旧 Pod ${chinese}。`)
+      : text(`${length} old Pods ${plural}.`, `${length} 个旧 Pod ${chinese}。`)
+  },
   'interim-pods': ({ objects }: AboutAll) => {
     const { en, zh, verb } = nameAll(objects)
     return compose(
