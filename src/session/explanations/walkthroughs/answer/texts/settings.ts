@@ -87,7 +87,7 @@ export const SETTING_WORDINGS = {
           `如果集群使用 CoreDNS，${nameOf(object)} 也会阻断 DNS 查询`,
           text(
             'Most clusters run CoreDNS, so an egress rule must allow its port 53. Here names still resolve, because each node answers DNS queries itself.',
-            '多数集群使用 CoreDNS，所以需要用出站规则放行它的 53 端口。本集群由各节点自己应答 DNS 查询，所以域名仍能解析。',
+            '多数集群使用 CoreDNS，所以需要用出站规则放行它的 53 端口。本集群由各节点自己响应 DNS 查询，所以域名仍能解析。',
           ),
         ),
   'kubelet-rejected': ({ node, reason }: About<{ node: string; reason: string }>) =>
