@@ -109,6 +109,15 @@ test('explain lists the fields of a custom resource', () => {
   )
 })
 
+test('explain needs no permission to read the CRD, and includes the standard fields', () => {
+  const terminal = createTerminalWithCrd()
+  const explain = (path: string): string => terminal.type(`kubectl explain ${path} --as=dev`).stdout
+  expect(explain('crontab')).toMatch(
+    / {2}kind\t<string>\n.* {2}metadata\t<ObjectMeta>\n.* {2}spec\t<Object>/s,
+  )
+  expect(explain('crontab.metadata')).toContain('  labels\t<map[string]string>\n')
+})
+
 test('a custom resource with a scale subresource can be scaled manually and by an HPA', () => {
   const scale = `{specReplicasPath: .spec.size.replicas, statusReplicasPath: .status.replicas, labelSelectorPath: .status.selector}`
   const size = `{type: object, default: {}, properties: {replicas: {type: integer, default: 2}}}`

@@ -1,4 +1,4 @@
-// Implements `kubectl explain` for custom resources, using the fields and descriptions in the CRD's schema.
+// Implements `kubectl explain` for custom resources, using the server's OpenAPI document, which every user may read.
 
 import { api } from '../../../cluster/client/index.ts'
 import type { Json } from '../../../simulator/json.ts'
@@ -8,23 +8,19 @@ import { apiFailure, failure } from '../../shared/failure.ts'
 import { asJsonObject, getArray, getField, getMap, getString } from '../../shared/fields.ts'
 import type { ResourceType } from '../resource-types.ts'
 
-const CRD_PATH = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
-
 /** @param fields The path from the resource to the field to explain. */
 export function* explainCustom(
-  { resource, group, version, kind }: ResourceType,
+  { group, version, kind }: ResourceType,
   fields: readonly string[],
   isRecursive: boolean,
 ): Task<string> {
-  const path = `${CRD_PATH}/${resource}.${group}`
+  const path = `/openapi/v3/apis/${group}/${version}`
   const response = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
   if (!response.ok) throw apiFailure(response.status)
-  const crdVersion = getArray(asJsonObject(response.object), 'spec', 'versions').find(
-    (entry) => getString(entry, 'name') === version,
-  )
-  let schema = getField(crdVersion, 'schema', 'openAPIV3Schema')
+  const schemas = getMap(asJsonObject(response.object), 'components', 'schemas')
+  let schema = getOwn(schemas, kind)
   for (const name of fields) {
-    schema = getOwn(fieldsOf(schema), name)
+    schema = getOwn(getMap(resolveObject(schemas, schema), 'properties'), name)
     if (schema === undefined) throw failure(`field "${name}" does not exist`)
   }
   const fieldName = fields.at(-1)
@@ -32,7 +28,7 @@ export function* explainCustom(
     { group, version, kind },
     fieldName === undefined ? '' : `${fieldName} <${formatSchemaType(schema)}>`,
     getString(schema, 'description'),
-    formatFields(schema, isRecursive, '  '),
+    formatFields(schemas, schema, isRecursive, '  '),
   )
 }
 
@@ -73,26 +69,47 @@ function wrapDescription(description: string): string {
   return lines.map((line) => `    ${line}\n`).join('')
 }
 
-/** The fields of an object, or of the objects in a list. */
-function fieldsOf(schema: Json | undefined): Readonly<Record<string, Json>> {
-  const itemSchema = getField(schema, 'items')
-  return itemSchema === undefined ? getMap(schema, 'properties') : fieldsOf(itemSchema)
+/** The named schemas of an OpenAPI document. */
+type Schemas = Readonly<Record<string, Json>>
+
+/** Returns the name of the schema that this one refers to, or an empty string. */
+function findReference(schema: Json | undefined): string {
+  const [wrapped = schema] = getArray(schema, 'allOf')
+  return getString(wrapped, '$ref').split('/').at(-1) ?? ''
+}
+
+/** Follows references, lists and maps to the schema that has the fields. */
+function resolveObject(schemas: Schemas, schema: Json | undefined): Json | undefined {
+  const inner =
+    getOwn(schemas, findReference(schema)) ??
+    getField(schema, 'items') ??
+    getField(schema, 'additionalProperties')
+  return typeof inner === 'object' ? resolveObject(schemas, inner) : schema
 }
 
 function formatSchemaType(schema: Json | undefined): string {
   const itemSchema = getField(schema, 'items')
   if (itemSchema !== undefined) return `[]${formatSchemaType(itemSchema)}`
-  const type = getString(schema, 'type')
+  const valueSchema = getField(schema, 'additionalProperties')
+  if (typeof valueSchema === 'object') return `map[string]${formatSchemaType(valueSchema)}`
+  const type = findReference(schema) || getString(schema, 'type')
   return type === 'object' || type === '' ? 'Object' : type
 }
 
-const formatFields = (schema: Json | undefined, isRecursive: boolean, indent: string): string =>
-  Object.entries(fieldsOf(schema))
+function formatFields(
+  schemas: Schemas,
+  schema: Json | undefined,
+  isRecursive: boolean,
+  indent: string,
+): string {
+  const object = resolveObject(schemas, schema)
+  return Object.entries(getMap(object, 'properties'))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, fieldSchema]) => {
-      const requiredSuffix = getArray(schema, 'required').includes(name) ? ' -required-' : ''
+      const requiredSuffix = getArray(object, 'required').includes(name) ? ' -required-' : ''
       const line = `${indent}${name}\t<${formatSchemaType(fieldSchema)}>${requiredSuffix}\n`
-      if (isRecursive) return line + formatFields(fieldSchema, true, `${indent}  `)
+      if (isRecursive) return line + formatFields(schemas, fieldSchema, true, `${indent}  `)
       return line + formatFieldDescription(getString(fieldSchema, 'description'))
     })
     .join('')
+}
