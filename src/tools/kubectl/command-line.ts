@@ -123,6 +123,19 @@ function* reportUnsimulatedFlags(
   yield* printError(formatIgnoredFlags(names.map((name) => `--${name}`)))
 }
 
+function parseCommandFlags(
+  { flags, convertFlagError }: Command,
+  path: string,
+  argv: readonly string[],
+  getUpstreamFlags: () => readonly UpstreamFlag[],
+): ReturnType<typeof parseFlags> {
+  try {
+    return parseFlags(path, argv, flags, getUpstreamFlags)
+  } catch (error) {
+    throw error instanceof CommandFailure ? (convertFlagError?.(error) ?? error) : error
+  }
+}
+
 function* runCommand(
   command: Command,
   argv: readonly string[],
@@ -138,10 +151,10 @@ function* runCommand(
     yield* runCommand(subcommand, rest, line, commandPath)
     return
   }
-  const { args, flags, rest, normalizedFlags, fallbackFlags } = parseFlags(
+  const { args, flags, rest, normalizedFlags, fallbackFlags } = parseCommandFlags(
+    command,
     commandPath,
     argv,
-    command.flags,
     getUpstreamFlags,
   )
   if (flags.bool('help')) {
@@ -173,6 +186,7 @@ function* runCommand(
     editor,
     namespace: clientConfig?.namespace ?? '',
     configFiles,
+    isAdministrator: Object.keys(clientConfig?.headers ?? {}).length === 0,
     changeCause,
   }
   const task = withRequestTimeout(

@@ -2,6 +2,7 @@
 
 import type { Json, JsonObject } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
+import type { CommandFailure } from '../shared/failure.ts'
 import type { FlagSpec, Flags } from '../shared/flags.ts'
 import type { CommandFiles } from './manifests/files.ts'
 
@@ -56,6 +57,8 @@ export interface Invocation {
   readonly namespace: string
   /** Absolute paths of the kubeconfig files. */
   readonly configFiles: readonly string[]
+  /** True if the requests use the administrator's credentials, which may do everything. */
+  readonly isAdministrator: boolean
   /** The text for the change-cause annotation with `--record`; empty without it. */
   readonly changeCause: string
 }
@@ -75,6 +78,8 @@ export interface Command {
   readonly summary: string
   readonly usage: string
   readonly flags: readonly FlagSpec[]
+  /** Replaces the error for an invalid flag. */
+  readonly convertFlagError?: (error: CommandFailure) => CommandFailure
   readonly run?: (invocation: Invocation) => Task<void>
   readonly subcommands?: readonly Command[]
 }

@@ -2,10 +2,10 @@
 // headers and bodies of higher levels, and without watches and streams.
 
 import type { ApiResult, RequestEffect } from '../../cluster/client/index.ts'
-import { formatMicroTime } from '../../linux/encodings/time.ts'
 import type { Task } from '../../simulator/task.ts'
 import { now, printError } from '../shared/effects.ts'
 import { NO_RESPONSE_CODE } from '../shared/failure.ts'
+import { klog } from '../shared/klog.ts'
 import type { Invocation } from './command.ts'
 import { currentServer } from './kubeconfig.ts'
 
@@ -54,12 +54,11 @@ export function* logRequests({ flags, configFiles }: Invocation, task: Task<void
 function* sendAndLog(server: string, request: RequestEffect): Task<ApiResult<unknown>> {
   const startMicros = yield* now()
   const result = (yield request) as ApiResult<unknown>
-  const endMicros = yield* now()
-  // klog's format is `MMDD hh:mm:ss.uuuuuu`.
-  const timestamp = formatMicroTime(endMicros).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3')
-  const milliseconds = Math.floor((endMicros - startMicros) / 1_000)
-  yield* printError(
-    `I${timestamp}       1 round_trippers.go:632] "Response" verb="${request.method}" url="${formatUrl(server, request)}" status="${formatStatus(request, result)}" milliseconds=${milliseconds}\n`,
+  const milliseconds = Math.floor(((yield* now()) - startMicros) / 1_000)
+  yield* klog(
+    'I',
+    'round_trippers.go:632',
+    `"Response" verb="${request.method}" url="${formatUrl(server, request)}" status="${formatStatus(request, result)}" milliseconds=${milliseconds}`,
   )
   return result
 }

@@ -7,9 +7,11 @@ import type { FailureStatus } from '../../cluster/client/index.ts'
 import { api, sleep } from '../../cluster/client/index.ts'
 import type { JsonObject } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
-import { closeWatch, nextEvent, now, openWatch, printError } from '../shared/effects.ts'
+import { closeWatch, nextEvent, now, openWatch } from '../shared/effects.ts'
 import { apiFailure, failure, NO_RESPONSE_CODE } from '../shared/failure.ts'
 import { asJsonObject, getString } from '../shared/fields.ts'
+import { klog } from '../shared/klog.ts'
+import type { Invocation } from './command.ts'
 import type { Target } from './objects.ts'
 
 /** Receives the current object, or null if it does not exist. Returns true to stop waiting. */
@@ -36,7 +38,12 @@ export function* computeDeadline(timeout: string, defaultTimeout: string): Task<
  * Returns the delay in microseconds before the next attempt, or throws to end the command.
  * @param failures The number of consecutive failures before this one.
  */
-export type RetryPolicy = (status: FailureStatus, failures: number) => number
+export type RetryPolicy = (status: FailureStatus, failures: number, verb: RequestFailure['verb']) => number
+
+interface RequestFailure {
+  readonly verb: 'get' | 'watch'
+  readonly status: FailureStatus
+}
 
 /** For the commands that poll upstream, and end at the first error. */
 export const neverRetry: RetryPolicy = (status) => {
@@ -46,11 +53,24 @@ export const neverRetry: RetryPolicy = (status) => {
 export const isTransientFailure = ({ code = NO_RESPONSE_CODE }: FailureStatus): boolean =>
   code === NO_RESPONSE_CODE || code === 429 || code >= 500
 
-/** For the commands that use an informer upstream, which outlasts an outage of any length. */
-export const retryWithBackoff: RetryPolicy = (status, failures) => {
-  if (!isTransientFailure(status)) throw apiFailure(status)
-  return Math.min(RETRY_MICROS * 2 ** failures, MAX_RETRY_MICROS)
+const computeBackoff = (failures: number): number => Math.min(RETRY_MICROS * 2 ** failures, MAX_RETRY_MICROS)
+
+/**
+ * For the commands that use an informer upstream, which outlasts an outage of any length. Without permission to watch,
+ * it reads the object again after each delay.
+ */
+export const retryWithBackoff: RetryPolicy = (status, failures, verb) => {
+  const isWatchForbidden = verb === 'watch' && status.reason === 'Forbidden'
+  if (!isWatchForbidden && !isTransientFailure(status)) throw apiFailure(status)
+  return computeBackoff(failures)
 }
+
+const logWatchFailure = (message = ''): Task<void> =>
+  klog(
+    'E',
+    'reflector.go:204',
+    `"Failed to watch" err=${JSON.stringify(message)} reflector="k8s.io/client-go/tools/watch/informerwatcher.go:162" type="*unstructured.Unstructured"`,
+  )
 
 /**
  * Returns true once the condition is met, or false if the deadline passes first. `retry` handles a failure to read or
@@ -74,7 +94,9 @@ export function* waitFor(
     const outcome = yield* readAndWatch(target, checkNewVersion, deadline)
     if (outcome === 'done' || outcome === 'deadline') return outcome === 'done'
     if (outcome === 'ended') failures = 0
-    const delay = outcome === 'ended' ? RETRY_MICROS : retry(outcome, failures++)
+    const delay = outcome === 'ended' ? RETRY_MICROS : retry(outcome.status, failures++, outcome.verb)
+    if (outcome !== 'ended' && outcome.status.reason === 'Forbidden')
+      yield* logWatchFailure(outcome.status.message)
     if (!(yield* sleepBeforeRetry(delay, deadline))) return false
   }
 }
@@ -83,9 +105,9 @@ function* readAndWatch(
   { type, namespace, name }: Target,
   condition: Condition,
   deadline: number | null,
-): Task<WatchOutcome | FailureStatus> {
+): Task<WatchOutcome | RequestFailure> {
   const result = yield* api.get(type, namespace, name)
-  if (!result.ok && result.status.reason !== 'NotFound') return result.status
+  if (!result.ok && result.status.reason !== 'NotFound') return { verb: 'get', status: result.status }
   const object = result.ok ? asJsonObject(result.object) : null
   if (yield* resolveCondition(condition(object))) return 'done'
   const resourceVersion = getString(object ?? {}, 'metadata', 'resourceVersion')
@@ -94,7 +116,7 @@ function* readAndWatch(
     ...(resourceVersion === '' ? {} : { resourceVersion }),
   }
   const watchResult = yield* openWatch(resourcePath(type, namespace), query)
-  if (!watchResult.ok) return watchResult.status
+  if (!watchResult.ok) return { verb: 'watch', status: watchResult.status }
   const outcome = yield* watchUntil(watchResult.object, condition, deadline)
   yield* closeWatch(watchResult.object)
   return outcome
@@ -108,28 +130,30 @@ function* sleepBeforeRetry(delayMicros: number, deadline: number | null): Task<b
 }
 
 /**
- * Like `waitFor`, for the commands that use an informer upstream. It needs permission to list or watch even if the
- * condition is already met, and without that permission it retries until the deadline.
+ * Like `waitFor`, for the commands that start an informer upstream even if the condition is already met. Without
+ * permission to watch, the informer logs an error and lists the object again, until the deadline.
  */
 export function* waitWithInformer(
+  { isAdministrator }: Invocation,
   target: Target,
   condition: Condition,
   deadline: number | null,
 ): Task<boolean> {
   const { type, namespace, name } = target
   const query = { fieldSelector: `metadata.name=${name}` }
-  // This loop only waits for permission. `waitFor` then checks the condition.
-  for (let delay = RETRY_MICROS; ; delay = Math.min(2 * delay, MAX_RETRY_MICROS)) {
+  // This loop ends as soon as the user may watch.
+  for (let failures = 0; ; failures++) {
     const list = yield* api.list(type, namespace, { ...query, resourceVersion: '0' })
-    if (list.ok || list.status.reason !== 'Forbidden') break
+    if (list.ok ? isAdministrator : list.status.reason !== 'Forbidden') break
     const watch = yield* openWatch(resourcePath(type, namespace), query)
-    if (watch.ok) {
-      yield* closeWatch(watch.object)
-      break
-    }
-    const error = `failed to list *unstructured.Unstructured: ${list.status.message}`
-    yield* printError(`"Failed to watch" err=${JSON.stringify(error)}\n`)
-    if (!(yield* sleepBeforeRetry(delay, deadline))) return false
+    if (watch.ok) yield* closeWatch(watch.object)
+    if (watch.ok || watch.status.reason !== 'Forbidden') break
+    if (list.ok) {
+      yield* logWatchFailure(watch.status.message)
+      const [item] = list.object.items
+      if (yield* resolveCondition(condition(item === undefined ? null : asJsonObject(item)))) return true
+    } else yield* logWatchFailure(`failed to list *unstructured.Unstructured: ${list.status.message}`)
+    if (!(yield* sleepBeforeRetry(computeBackoff(failures), deadline))) return false
   }
   return yield* waitFor(target, condition, deadline, retryWithBackoff)
 }

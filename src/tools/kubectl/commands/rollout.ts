@@ -139,7 +139,7 @@ function* watchStatus(invocation: Invocation): Task<void> {
       yield* print(line)
       return done || !flags.bool('watch', true)
     }
-    if (!(yield* waitWithInformer(toObjectTarget(info), condition, deadline)))
+    if (!(yield* waitWithInformer(invocation, toObjectTarget(info), condition, deadline)))
       throw failure('timed out waiting for the condition')
   })
 }

@@ -117,7 +117,7 @@ function* runWait(invocation: Invocation): Task<void> {
     }
     const isMet = yield* checkOnce || mayBeAbsent
       ? waitFor(target, condition, deadline, retry)
-      : waitWithInformer(target, condition, deadline)
+      : waitWithInformer(invocation, target, condition, deadline)
     if (!isMet) throw conditionNotMetError(target, checkOnce)
     // `--for=delete` prints nothing for an object that was already absent when the wait began.
     if (lastSeen !== null) yield* printResult(withTypeMeta(target.type, lastSeen), 'condition met')
