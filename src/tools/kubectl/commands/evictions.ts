@@ -22,7 +22,7 @@ interface PodRef {
   readonly uid: string
 }
 
-/** A Pod that was not removed before the timeout. */
+/** A Pod whose eviction failed, or that was not removed before the timeout. */
 export interface PendingPod {
   readonly name: string
   readonly reason: string
@@ -31,8 +31,8 @@ export interface PendingPod {
 export const namespacedPodName = (pod: JsonObject): string => `${namespaceOf(pod) ?? ''}/${nameOf(pod)}`
 
 /**
- * Evicts the Pods, or deletes them with `--disable-eviction`. Returns those that still exist when the timeout
- * expires.
+ * Evicts the Pods, or deletes them with `--disable-eviction`. Returns those whose eviction fails, or that
+ * still exist when the timeout expires.
  */
 export function* deleteOrEvictPods(
   invocation: Invocation,
@@ -47,18 +47,24 @@ export function* deleteOrEvictPods(
     uid: getString(pod, 'metadata', 'uid'),
   }))
   let terminatingPods: readonly PodRef[] = []
+  const failedPods: PendingPod[] = []
   for (;;) {
     const blockedPods: PodRef[] = []
-    for (const pod of podsToEvict)
-      if (yield* deleteOrEvictPod(invocation, pod.target)) terminatingPods = [...terminatingPods, pod]
-      else blockedPods.push(pod)
+    for (const pod of podsToEvict) {
+      const outcome = yield* deleteOrEvictPod(invocation, pod.target)
+      if (outcome === 'accepted') terminatingPods = [...terminatingPods, pod]
+      else if (outcome === 'blocked') blockedPods.push(pod)
+      else failedPods.push(outcome)
+    }
     const retryAt = blockedPods.length === 0 ? null : (yield* now()) + RETRY_MICROS
     terminatingPods = yield* waitForDelete(terminatingPods, earliestDeadline(deadline, retryAt), operation)
-    if (retryAt === null) return terminatingPods.map(({ target }) => terminationTimedOut(target))
+    if (retryAt === null)
+      return [...failedPods, ...terminatingPods.map(({ target }) => terminationTimedOut(target))]
     if (deadline !== null && deadline <= retryAt) {
       yield* sleep(Math.max(0, deadline - (yield* now())))
       const timeout = flags.text('timeout')
       return [
+        ...failedPods,
         ...blockedPods.map(({ target }) => evictionTimedOut(target, timeout)),
         ...terminatingPods.map(({ target }) => terminationTimedOut(target)),
       ]
@@ -106,24 +112,24 @@ function* waitForDelete(
   return remainingPods
 }
 
-/** Returns false if a PodDisruptionBudget currently blocks the eviction. */
-function* deleteOrEvictPod({ flags }: Invocation, target: Target): Task<boolean> {
+/** Returns `blocked` if a PodDisruptionBudget currently blocks the eviction. */
+function* deleteOrEvictPod({ flags }: Invocation, target: Target): Task<'accepted' | 'blocked' | PendingPod> {
   const { namespace, name } = target
   const grace = flags.number('grace-period') ?? -1
   const deleteOptions = grace < 0 ? {} : { gracePeriodSeconds: grace }
   if (flags.bool('disable-eviction')) {
     const deleted = yield* api.delete(PODS, namespace, name, deleteOptions)
     if (!deleted.ok && deleted.status.reason !== 'NotFound') throw apiFailure(deleted.status)
-    return true
+    return 'accepted'
   }
   yield* print(`evicting pod ${namespace ?? ''}/${name}\n`)
   const path = resourcePath(PODS, namespace, name, 'eviction')
   const metadata = { name, ...(namespace === null ? {} : { namespace }) }
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions }
   const evicted = yield* sendWriteRequest('POST', path, eviction, {})
-  if (evicted.ok || evicted.status.reason === 'NotFound') return true
+  if (evicted.ok || evicted.status.reason === 'NotFound') return 'accepted'
   const { reason, message = '' } = evicted.status
-  if (reason !== 'TooManyRequests') throw failure(`${evictionErrorPrefix(target)}: ${message}`)
+  if (reason !== 'TooManyRequests') return { name, reason: `${evictionErrorPrefix(target)}: ${message}` }
   yield* printError(`${evictionErrorPrefix(target)} (will retry after 5s): ${message}\n`)
-  return false
+  return 'blocked'
 }
