@@ -109,16 +109,17 @@ describe('in a container', () => {
   test('kubectl cp copies files and directories in both directions', () => {
     const copyFile = 'echo new > f.txt; kubectl cp f.txt box:/tmp; kubectl exec box -- cat /tmp/f.txt'
     expect(terminal.type(copyFile).stdout).toBe('new\n')
-    expect(terminal.type('kubectl cp box:/tmp/f.txt g.txt && cat g.txt').stdout).toBe('new\n')
+    const notice = "tar: removing leading '/' from member names\n"
+    expect(terminal.type('kubectl cp box:/tmp/f.txt g.txt && cat g.txt').stdout).toBe(`${notice}new\n`)
     const copyDirectory =
       'mkdir -p d/e; echo in > d/e/f; kubectl cp d box:/tmp/d; kubectl exec box -- ls /tmp/d'
     expect(terminal.type(copyDirectory).stdout).toBe('e\n')
-    expect(terminal.type('kubectl cp box:/tmp/d back && cat back/e/f').stdout).toBe('in\n')
+    expect(terminal.type('kubectl cp box:/tmp/d back && cat back/e/f').stdout).toBe(`${notice}in\n`)
     for (const invalidArgs of ['box:/nothing x', 'nothing box:/tmp', 'd box:/no/such/place/d/e/f/'])
       expect(terminal.type(`kubectl cp ${invalidArgs}`), invalidArgs).toMatchObject({ exitCode: 1 })
     // The destination is the path of the copy, not its parent directory.
     expect(terminal.type('kubectl cp box:/tmp/f.txt .').stderr).toBe('error: open .: is a directory\n')
-    expect(terminal.type('kubectl cp box:/tmp/d back && ls back').stdout).toBe('e\n')
+    expect(terminal.type('kubectl cp box:/tmp/d back && ls back').stdout).toBe(`${notice}e\n`)
   })
 })
 

@@ -12,6 +12,7 @@ import {
 } from '../../../linux/shell/programs/tar-format.ts'
 import { step } from '../../../linux/shell/system.ts'
 import type { Task } from '../../../simulator/task.ts'
+import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import { asJsonObject } from '../../shared/fields.ts'
 import { flag } from '../../shared/flags.ts'
@@ -40,13 +41,18 @@ const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').a
 function* resolveConnection(
   invocation: Invocation,
   fileSpec: FileSpec,
-  input: string | null,
+  printNotice: (text: string) => Task<void>,
 ): Task<Connection> {
   const result = yield* api.get(PODS, fileSpec.namespace, fileSpec.pod)
   if (!result.ok) throw apiFailure(result.status)
   const pod = asJsonObject(result.object)
-  const [container = ''] = yield* selectContainers(invocation, pod, invocation.flags.text('container'))
-  return { pod, container, input, terminal: false }
+  const [container = ''] = yield* selectContainers(
+    invocation,
+    pod,
+    invocation.flags.text('container'),
+    printNotice,
+  )
+  return { pod, container, input: null, terminal: false }
 }
 
 /**
@@ -55,7 +61,7 @@ function* resolveConnection(
  */
 function* upload(invocation: Invocation, from: FileSpec, to: FileSpec): Task<void> {
   const path = joinPath(invocation.directory, from.path)
-  const connection = yield* resolveConnection(invocation, to, null)
+  const connection = yield* resolveConnection(invocation, to, printError)
   const isDirectory = (yield* execAndCapture(connection, ['test', '-d', to.path])).exitCode === 0
   const target = isDirectory ? `${to.path.replace(/\/$/, '')}/${baseName(from.path)}` : to.path
   const archive = yield* step(({ files }) => {
@@ -83,9 +89,11 @@ function collectTarEntries(files: Files, path: string, name: string): readonly s
 }
 
 function* download(invocation: Invocation, from: FileSpec, to: FileSpec): Task<void> {
-  const connection = yield* resolveConnection(invocation, from, null)
+  // The real kubectl sends the notices of a download, including tar's, to stdout.
+  const connection = yield* resolveConnection(invocation, from, print)
   const { exitCode, stdout, stderr } = yield* execAndCapture(connection, ['tar', 'cf', '-', from.path])
   if (exitCode !== 0) throw failure(stderr.trimEnd().split('\n').at(-1) ?? '')
+  yield* print(stderr)
   const root = from.path.replace(/^\/+|\/+$/g, '')
   const target = joinPath(invocation.directory, to.path)
   const fileError = yield* step(({ files }) => {

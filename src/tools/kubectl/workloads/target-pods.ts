@@ -125,11 +125,13 @@ function byLogging(a: JsonObject, b: JsonObject): number {
 /**
  * Returns the names of the containers that the command applies to.
  * @param requestedName the container specified on the command line, or an empty string for the default
+ * @param printNotice prints which container was chosen by default
  */
 export function* selectContainers(
   { flags }: Invocation,
   pod: JsonObject,
   requestedName: string,
+  printNotice = printError,
 ): Task<readonly string[]> {
   const getNames = (field: string): string[] =>
     getArray(pod, 'spec', field).map((container) => getString(container, 'name'))
@@ -139,7 +141,7 @@ export function* selectContainers(
   const defaultName = getString(pod, 'metadata', 'annotations', 'kubectl.kubernetes.io/default-container')
   const allNames = [...containers, ...initContainers, ...ephemeralContainers]
   if (requestedName === '' && defaultName !== '' && !allNames.includes(defaultName))
-    yield* printError(`Default container name "${defaultName}" not found in pod ${nameOf(pod)}\n`)
+    yield* printNotice(`Default container name "${defaultName}" not found in pod ${nameOf(pod)}\n`)
   const selectedName = requestedName || (allNames.includes(defaultName) ? defaultName : '')
   if (selectedName !== '') {
     if (!allNames.includes(selectedName))
@@ -153,6 +155,6 @@ export function* selectContainers(
     ...ephemeralContainers.map((name) => `${name} (ephem)`),
   ]
   if (displayNames.length > 1 && !flags.bool('all-pods'))
-    yield* printError(`Defaulted container "${first}" out of: ${displayNames.join(', ')}\n`)
+    yield* printNotice(`Defaulted container "${first}" out of: ${displayNames.join(', ')}\n`)
   return [first]
 }
