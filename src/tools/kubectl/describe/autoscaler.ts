@@ -1,12 +1,32 @@
 // `kubectl describe` for HorizontalPodAutoscalers and PodDisruptionBudgets. Models their describers in
 // kubectl/pkg/describe.
+import { api } from '../../../cluster/client/index.ts'
 import type { Json, JsonObject } from '../../../simulator/json.ts'
-import { getArray, getField, getMap, getNumber, getString, nameOf, namespaceOf } from '../../shared/fields.ts'
+import { apiFailure } from '../../shared/failure.ts'
+import {
+  asJsonObject,
+  getArray,
+  getField,
+  getMap,
+  getNumber,
+  getString,
+  nameOf,
+  namespaceOf,
+} from '../../shared/fields.ts'
+import { findType } from '../resource-types.ts'
 import type { Describer } from './describer.ts'
 import { formatMetadataLines, formatRfc1123Time, line } from './formatting.ts'
 import { formatPodSelector } from './workloads.ts'
 
-export const describeAutoscaler: Describer = (autoscaler) => {
+export const describeAutoscaler: Describer = function* (object) {
+  if (getString(object, 'apiVersion') !== 'autoscaling/v1') return formatAutoscaler(object)
+  // Only autoscaling/v2 lists the metrics and the conditions.
+  const result = yield* api.get(yield* findType('hpa'), namespaceOf(object), nameOf(object))
+  if (!result.ok) throw apiFailure(result.status)
+  return formatAutoscaler(asJsonObject(result.object))
+}
+
+function formatAutoscaler(autoscaler: JsonObject): string {
   const target = getMap(autoscaler, 'spec', 'scaleTargetRef')
   const kind = getString(target, 'kind')
   const behavior = getField(autoscaler, 'spec', 'behavior')

@@ -39,6 +39,7 @@ import { describeLimitRange, describeResourceQuota } from './quota.ts'
 import { describeEndpointSlice, describeEndpoints, describeService } from './service.ts'
 import { describeStatefulSet } from './stateful-set.ts'
 import { describeClaim, describeStorageClass, describeVolume } from './storage.ts'
+import { UNKNOWN_VOLUME_SOURCE } from './volumes.ts'
 import { describeDeployment, describeWorkload } from './workloads.ts'
 
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
@@ -135,6 +136,8 @@ function* describeObject({ flags }: Invocation, { type, object }: ResourceInfo):
   const nowMicros = yield* now()
   const result = getDescriber(type)(object, nowMicros)
   const description = typeof result === 'string' ? result : yield* result
+  if (description.includes(`\n${UNKNOWN_VOLUME_SOURCE}`))
+    yield* printError('Warning: describing this type of volume is not simulated; use kubectl get -o yaml\n')
   const showsEvents = flags.bool('show-events', true) && !KINDS_WITHOUT_EVENTS.includes(type.kind)
   const events = showsEvents ? yield* describeEvents(object, nowMicros) : ''
   // `Events: <none>` is aligned with the other fields, whereas a table of Events is aligned separately.

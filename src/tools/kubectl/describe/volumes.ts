@@ -108,8 +108,11 @@ export function describeVolumeSource(volume: Json): string {
         'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
       ) + describeClaimTemplate(getMap(volume, 'ephemeral', 'volumeClaimTemplate'))
     )
-  return line(1, '<unknown>')
+  return UNKNOWN_VOLUME_SOURCE
 }
+
+/** Printed for legacy types, such as `iscsi`, which the real kubectl describes. */
+export const UNKNOWN_VOLUME_SOURCE = line(1, '<unknown>')
 
 /** Upstream writes a title and its value separately, and indents both. */
 const indentValues = (lines: string): string => lines.replaceAll('\t', '\t    ')
