@@ -87,7 +87,8 @@ export function serveReview(
   const validationError = validateReview(reviewKind, spec, namespace)
   if (validationError !== null) return respondStatus(validationError)
   const status = getOwn(REVIEW_HANDLERS, reviewKind.kind)?.({ state, user, spec, namespace, now })
-  return respond({ kind: reviewKind.kind, apiVersion: `${group}/v1`, metadata: {}, spec, status }, 201)
+  const request = reviewKind.kind === 'SelfSubjectReview' ? {} : { spec }
+  return respond({ kind: reviewKind.kind, apiVersion: `${group}/v1`, metadata: {}, ...request, status }, 201)
 }
 
 /** Returns an error status, or null if the review is valid. */
