@@ -82,7 +82,7 @@ function* parseAndValidate(
   }
   for (const tree of parseDocuments(text, options, lineCounter, fail)) {
     const firstError = tree.errors.find((error) => !isToleratedError(error))
-    if (firstError !== undefined) fail(toGoYamlMessage(firstError), getErrorOffset(firstError, text))
+    if (firstError !== undefined) fail(toGoYamlMessage(firstError, text), getErrorOffset(firstError, text))
     if (tree.contents === null) continue
     checkNodes(tree.contents, fail, rejectDuplicateKeys)
     yield { tree, fail, lines: lineCounter }
@@ -212,8 +212,24 @@ function getErrorOffset({ code, pos }: YAMLParseError, text: string): number {
   return colon === null ? pos[0] : pos[0] + colon.index
 }
 
+/** Returns whether the line at `offset` is indented like the dashes of a list that is itself indented below its key. */
+function isInIndentedList(text: string, offset: number): boolean {
+  const [line = '', ...earlierLines] = text
+    .slice(0, offset + 1 + Math.max(0, text.slice(offset).search(/\S/)))
+    .split('\n')
+    .filter((candidate) => !/^\s*(?:#|$)/.test(candidate))
+    .reverse()
+  const indentOf = (candidate: string): number => candidate.search(/\S/)
+  const isItem = (candidate: string): boolean => /^ *-(?: |$)/.test(candidate)
+  const enclosingLines = earlierLines.filter((candidate) => indentOf(candidate) <= indentOf(line))
+  const [item = ''] = enclosingLines
+  if (!isItem(item)) return false
+  const key = enclosingLines.find((candidate) => !isItem(candidate) && indentOf(candidate) <= indentOf(item))
+  return key === undefined || indentOf(key) < indentOf(item)
+}
+
 /** Translates the most common errors to the messages of go-yaml, which kubectl uses. */
-function toGoYamlMessage({ code, message }: YAMLParseError): string {
+function toGoYamlMessage({ code, message, pos }: YAMLParseError, text: string): string {
   const [, closing] = /must .*end with a ([\]}])/.exec(message) ?? []
   if (closing !== undefined) return `did not find expected ',' or '${closing}'`
   switch (code) {
@@ -225,7 +241,7 @@ function toGoYamlMessage({ code, message }: YAMLParseError): string {
     case 'MULTILINE_IMPLICIT_KEY':
       return "could not find expected ':'"
     case 'BAD_INDENT':
-      return 'did not find expected key'
+      return `did not find expected ${isInIndentedList(text, pos[0]) ? "'-' indicator" : 'key'}`
     case 'MISSING_CHAR':
       return message.includes('quote') ? 'found unexpected end of stream' : "could not find expected ':'"
     default:

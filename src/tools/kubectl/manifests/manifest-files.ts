@@ -116,7 +116,9 @@ function parse(source: string, text: string): readonly Manifest[] {
       throw failure(
         `error validating "${source}": error validating data: ${message}; if you choose to ignore these errors, turn validation off with --validate=false`,
       )
-    const location = line === 0 ? '' : `line ${line}: `
+    // go-yaml counts from 0 when it reports a misaligned line, so it names the line before.
+    const reportedLine = /^did not find expected (?:key|'-')/.test(message) ? line - 1 : line
+    const location = reportedLine <= 0 ? '' : `line ${reportedLine}: `
     throw failure(`error parsing ${source}: error converting YAML to JSON: yaml: ${location}${message}`)
   }
   return parsed.objects.map((object) => ({ source, object }))
