@@ -26,5 +26,5 @@ test('kubectl kustomize shows what apply -k applies', async () => {
   expect(typeCommand('exec one -- printenv COLOUR')).toBe('blue\n')
   expect(typeCommand('get -k app -o name')).toBe(`configmap/${name}\npod/one\n`)
   expect(typeCommand('delete -k app')).toMatch(/^configmap "settings-\w+" deleted .*\npod "one" deleted /)
-  expect(typeCommand('apply -k nowhere')).toContain("unable to find one of 'kustomization.yaml'")
+  expect(typeCommand('apply -k nowhere')).toContain("not a valid directory: evalsymlink failure on 'nowhere'")
 })

@@ -119,7 +119,8 @@ test('a node debugging Pod mounts the node filesystem at /host', () => {
 
 test.each([
   ['kubectl debug web', 'error: you must specify --image when not using --copy-to.\n'],
-  ['kubectl debug', 'error: NAME or filename is required for debug\n'],
+  ['kubectl debug', 'error: you must specify --image when not using --copy-to.\n'],
+  ['kubectl debug --image=busybox', 'error: NAME or filename is required for debug\n'],
   [
     'kubectl debug nobody --image=busybox --profile=general',
     'Error from server (NotFound): pods "nobody" not found\n',

@@ -37,6 +37,12 @@ test.each([
     'provisioner: a.example/b\nmountOptions: [hard]',
     /Annotations: +a=b\n.*MountOptions:\n {2}hard\n/s,
   ],
+  [
+    'HorizontalPodAutoscaler',
+    'autoscaling/v1',
+    'spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: none}, maxReplicas: 5, targetCPUUtilizationPercentage: 70}',
+    /resource cpu on pods .*<unknown> \/ 70%/,
+  ],
   ['PriorityClass', 'scheduling.k8s.io/v1', 'value: 1', /Annotations: +a=b\n/],
   ['ServiceCIDR', 'networking.k8s.io/v1', 'spec: {cidrs: [10.200.0.0/24]}', /^CIDRs: +10.200.0.0\/24$/m],
 ])('describes a %s', (kind, apiVersion, fields, expected) => {
@@ -44,6 +50,12 @@ test.each([
   expect(
     terminal.type('kubectl create -f object.yaml && kubectl describe -f object.yaml', files).stdout,
   ).toMatch(expected)
+})
+
+test('describe says that it omits the source of a legacy volume', () => {
+  const spec = 'spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], fc: {wwids: [a]}}'
+  terminal.type('kubectl create -f pv.yaml', { 'pv.yaml': toManifest('v1', 'PersistentVolume', spec) })
+  expect(terminal.type('kubectl describe pv sample').stderr).toContain('not simulated')
 })
 
 test('describe splits the field names of a CRD at hyphens', () => {
@@ -66,6 +78,25 @@ test.each([
   ],
   ['kubectl diff -f new.yaml', 1, /^diff -u -N (\S+) (\S+)\n--- \1\t2026-.*\n\+\+\+ \2\t/],
   ['kubectl diff -f web.yaml', 0, /^$/],
+  ['kubectl diff -f', 2, /See 'kubectl diff -h' for help/],
+  ['mkdir empty; kubectl apply -k empty', 1, /unable to find one of 'kustomization.yaml'/],
+  ['kubectl create ingress', 1, /exactly one NAME is required/],
+  ['kubectl auth whoami -o yaml', 0, /^metadata:.*\nstatus:/m],
+  [
+    'kubectl --as=dev drain node-1 --pod-selector=app=web',
+    1,
+    /^There are pending pods in node .*cannot create resource "pods\/eviction".*\npod\/web-/m,
+  ],
+  [
+    "printf 'a:\\n  - b: 1\\n  c: 2\\n' | kubectl apply -f -",
+    1,
+    /yaml: line 2: did not find expected '-' indicator\n$/,
+  ],
+  [
+    "printf 'a:\\n    - b: 1\\n  c: 2\\n' | kubectl apply -f -",
+    1,
+    /yaml: line 2: did not find expected key\n$/,
+  ],
   ['kubectl diff -f missing.yaml', 2, /does not exist/],
   [
     'kubectl create secret generic login --from-literal=password=new --dry-run=client -o yaml | kubectl diff -f -',
@@ -89,6 +120,21 @@ test.each([
   ],
   ['kubectl --as=dev rollout restart deploy web', 1, /^error: failed to patch: /],
   ["kubectl --as=dev delete -f 'we*.yaml'", 1, /deleting "web.yaml"/],
+  ['kubectl --as=dev rollout status deploy/web', 0, /^E.*"Failed to watch".*cannot watch.*\n.*rolled out\n$/],
+  [
+    'kubectl --as=dev wait deploy/web --for=condition=Available=false --timeout=2s',
+    1,
+    /^(E.*"Failed to watch".*\n){2}error: timed out/,
+  ],
+  [
+    'kubectl --as=dev wait deploy/web --for=delete --timeout=2s',
+    1,
+    /^(E.*"Failed to watch".*\n){2}error: timed out/,
+  ],
+  ['kubectl --as=dev autoscale deploy web --max=3', 1, /incompatible with autoscaling\/v1: empty input\n$/],
+  ['kubectl --as=dev autoscale deploy web --max=3 --cpu=500m', 1, /autoscaling\/v1: %!w\(<nil>\)\n$/],
+  ['kubectl --as=dev autoscale deploy web --max=3 --cpu=50%', 1, /^Error from server \(Forbidden\)/],
+  ['kubectl apply -f web.yaml --prune --all --dry-run=client', 0, /^W\d{4} .* prune.go:71\] Deprecated: /],
 ])('%s exits with %i', (line, expectedCode, expectedOutput) => {
   const { stdout, stderr, exitCode } = terminal.type(line)
   expect(stderr + stdout).toMatch(expectedOutput)

@@ -37,12 +37,15 @@ function collectFiles(
   directory: string,
   home: string,
 ): CommandFiles {
+  const directories = new Set<string>()
   const contentByPath = new Map<string, string>()
   const visit = (path: string): void => {
     const entry = files.find(path)
     if (contentByPath.size >= MAX_FILES) return
     if (entry?.kind === 'file') contentByPath.set(path, entry.text)
-    else if (entry?.kind === 'directory') for (const child of files.list(path)) visit(joinPath(path, child))
+    if (entry?.kind !== 'directory') return
+    directories.add(path)
+    for (const child of files.list(path)) visit(joinPath(path, child))
   }
   // Extract paths from flag values too. For a glob, keep only the directory before the first wildcard.
   const referencedPaths = args
@@ -55,7 +58,12 @@ function collectFiles(
     if (/\/kustomization(?:\.ya?ml)?$/i.test(path))
       urls.push(...(text.match(/(?:https?:\/\/|\bgithub\.com\/)[^\s'"]+/g) ?? []))
   const pages = urls.map((url) => [url, readPublishedPage(files, url) ?? getWebPage(lazyCode, url)])
-  return { directory, contents: Object.fromEntries(contentByPath), pages: Object.fromEntries(pages) }
+  return {
+    directory,
+    contents: Object.fromEntries(contentByPath),
+    directories: [...directories],
+    pages: Object.fromEntries(pages),
+  }
 }
 
 /** Returns the arguments before `--`. The rest are the command to run in a container. */

@@ -6,6 +6,7 @@ import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { failure } from '../../shared/failure.ts'
 import { asJsonObject, getString, namespaceOf } from '../../shared/fields.ts'
+import { klog } from '../../shared/klog.ts'
 import type { Invocation } from '../command.ts'
 import { getDryRunStrategy } from '../dry-run.ts'
 import { selectorsOf, toObjectTarget, withTypeMeta } from '../objects.ts'
@@ -21,6 +22,9 @@ const DEFAULT_ALLOWLIST = Object.entries({
   'networking.k8s.io': 'Ingress',
   apps: 'DaemonSet Deployment ReplicaSet StatefulSet',
 }).flatMap(([group, kinds]) => kinds.split(' ').map((kind) => `${group}/v1/${kind}`))
+
+const DEFAULT_ALLOWLIST_DEPRECATION =
+  'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.'
 
 /** Returns the types to prune, or none without `--prune`. Throws if the flags are invalid. */
 export function* resolvePruneTypes({ flags }: Invocation): Task<readonly ResourceType[]> {
@@ -54,6 +58,8 @@ export function* prune(
   types: readonly ResourceType[],
   applied: readonly JsonObject[],
 ): Task<void> {
+  if (types.length > 0 && !invocation.flags.has('prune-allowlist'))
+    yield* klog('W', 'prune.go:71', DEFAULT_ALLOWLIST_DEPRECATION)
   const visitedUids = new Set(applied.map(uidOf))
   const visitedNamespaces = new Set(applied.map(namespaceOf).filter((namespace) => namespace !== null))
   const namespacedTypes = types.filter(({ namespaced }) => namespaced)

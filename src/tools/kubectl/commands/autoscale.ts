@@ -7,7 +7,7 @@ import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { printError } from '../../shared/effects.ts'
-import { failure } from '../../shared/failure.ts'
+import { CommandFailure, failure } from '../../shared/failure.ts'
 import { nameOf } from '../../shared/fields.ts'
 import { FILENAME_FLAGS, flag, omitFlags, RECORD_FLAG } from '../../shared/flags.ts'
 import type { Command, Invocation } from '../command.ts'
@@ -45,13 +45,28 @@ export const autoscale: Command = {
     const metrics = buildMetrics(invocation)
     if (flags.has('cpu-percent')) yield* printError(CPU_PERCENT_DEPRECATION)
     const operation = isClientDryRun(invocation) ? 'created' : 'autoscaled'
-    const visit = (info: ResourceInfo): Task<void> =>
-      createAndPrint(invocation, buildAutoscaler(info, invocation, min, max, metrics), {
-        fieldManager: 'kubectl-autoscale',
-        operation,
-      })
+    function* visit(info: ResourceInfo): Task<void> {
+      const autoscaler = buildAutoscaler(info, invocation, min, max, metrics)
+      try {
+        yield* createAndPrint(invocation, autoscaler, { fieldManager: 'kubectl-autoscale', operation })
+      } catch (error) {
+        throw error instanceof CommandFailure ? (findFallbackError(invocation) ?? error) : error
+      }
+    }
     if ((yield* forEachObject(invocation, visit)) === 0) throw failure('no objects passed to autoscale')
   },
+}
+
+/**
+ * After any error, the real kubectl falls back to autoscaling/v1, where the same error occurs. If `--cpu` isn't a
+ * percentage or `--memory` is set, it reports that instead, and loses the server's message.
+ */
+function findFallbackError({ flags }: Invocation): CommandFailure | undefined {
+  const cpu = flags.text('cpu')
+  if (cpu.endsWith('%') && flags.text('memory') === '') return undefined
+  return failure(
+    `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${cpu === '' ? 'empty input' : '%!w(<nil>)'}`,
+  )
 }
 
 function buildAutoscaler(

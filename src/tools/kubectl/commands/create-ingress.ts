@@ -62,6 +62,7 @@ export const createIngress: Command = {
   ],
   run(invocation) {
     const { flags } = invocation
+    const name = nameFromCommandArgs(invocation)
     const rules = flags.list('rule').map(parseRule)
     const [defaultService = '', defaultPort = ''] = flags.text('default-backend').split(':')
     if (rules.length === 0 && !flags.has('default-backend'))
@@ -89,7 +90,7 @@ export const createIngress: Command = {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: {
-        name: nameFromCommandArgs(invocation),
+        name,
         ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
       },
       spec: {

@@ -49,7 +49,6 @@ export function* runDebug(invocation: Invocation): Task<void> {
 function checkFlags({ args, flags, command, rest }: Invocation): void {
   const [image, container, copyTo] = ['image', 'container', 'copy-to'].map((name) => flags.text(name))
   const isNode = args.some((arg) => /^(?:nodes?|no)\//.test(arg))
-  if (args.length === 0 && !flags.has('filename')) throw failure('NAME or filename is required for debug')
   if (flags.bool('attach') && image === '' && container === '')
     throw failure('you must specify --container or create a new container using --image in order to attach.')
   if (copyTo === '') {
@@ -64,6 +63,7 @@ function checkFlags({ args, flags, command, rest }: Invocation): void {
     if (flags.has('target'))
       throw failure('--target is incompatible with --copy-to. Use --share-processes instead.')
   }
+  if (args.length === 0 && !flags.has('filename')) throw failure('NAME or filename is required for debug')
   if (isNode && copyTo !== '') throw failure('--copy-to is for Pods: a node cannot be copied')
   if (flags.bool('tty') && !flags.bool('stdin'))
     throw usageError(command, '-i/--stdin is required for containers with -t/--tty=true')

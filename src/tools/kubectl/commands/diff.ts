@@ -39,6 +39,8 @@ export const diff: Command = {
   summary: 'Diff the live version against a would-be applied version',
   usage: 'kubectl diff -f FILENAME [options]',
   flags: [...FILENAME_FLAGS, SELECTOR_FLAG, flag('field-manager'), flag('server-side', 'bool')],
+  convertFlagError: ({ stderr }) =>
+    new CommandFailure(stderr.replace("--help' for usage.", "-h' for help and examples"), 2),
   *run(invocation) {
     let differs = false
     try {

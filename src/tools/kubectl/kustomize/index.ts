@@ -52,8 +52,15 @@ export const createBuildCounter = (): BuildCounter => ({ layers: 0, characters: 
 
 export const REMOTE_URL_PATTERN = /^(?:https?:\/\/|github\.com\/)/
 
-export const buildKustomization = (files: CommandFiles, directory: string): readonly JsonObject[] =>
-  buildResources(files, directory, (object) => object).map(({ object }) => object)
+export function buildKustomization(files: CommandFiles, directory: string): readonly JsonObject[] {
+  const path = joinPath(files.directory, directory)
+  const isMissing = files.directories?.includes(path) === false && !Object.hasOwn(files.contents, path)
+  if (isMissing && !REMOTE_URL_PATTERN.test(directory))
+    throw failure(
+      `must build at directory: not a valid directory: evalsymlink failure on '${directory}' : lstat ${path}: no such file or directory`,
+    )
+  return buildResources(files, directory, (object) => object).map(({ object }) => object)
+}
 
 /**
  * Builds a kustomization and returns its resources in output order.

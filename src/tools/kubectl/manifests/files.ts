@@ -8,8 +8,10 @@ import { getOwn } from '../../../simulator/json.ts'
 export interface CommandFiles {
   /** The working directory. */
   readonly directory: string
-  /** File contents by absolute path. Directories exist only as prefixes of these paths. */
+  /** File contents by absolute path. */
   readonly contents: Readonly<Record<string, string>>
+  /** The absolute paths of the directories. Absent if the files don't come from a file system. */
+  readonly directories?: readonly string[]
   /**
    * The response body for each URL on the command line. It is null if the network is unavailable, and
    * undefined if the page doesn't exist.
