@@ -80,6 +80,7 @@ test.each([
   ['kubectl diff -f web.yaml', 0, /^$/],
   ['kubectl diff -f', 2, /See 'kubectl diff -h' for help/],
   ['mkdir empty; kubectl apply -k empty', 1, /unable to find one of 'kustomization.yaml'/],
+  ['echo | kubectl replace -f -', 0, /^$/],
   ['kubectl create ingress', 1, /exactly one NAME is required/],
   ['kubectl auth whoami -o yaml', 0, /^metadata:.*\nstatus:/m],
   [

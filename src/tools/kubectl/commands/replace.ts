@@ -55,7 +55,6 @@ export const replace: Command = {
     const printResult = createResultPrinter(invocation)
     const manifests = readManifests(invocation)
     assertNoResourceArgs(args)
-    if (manifests.length === 0) throw failure('no objects passed to replace')
     yield* visitAll(manifests, (manifest) => replaceObject(invocation, manifest, printResult))
   },
 }
