@@ -316,7 +316,7 @@ function forward(state: RoutingState, egress: EgressRoute): boolean {
  */
 function enforcePolicies(state: RoutingState): boolean {
   const { origin, tables, packet } = state
-  if (origin.kind === 'machine' || packet.destination === tables.machine.localDns) return true
+  if (origin.kind === 'machine') return true
   const isAllowed = (direction: PolicyVerdict['direction'], port: BridgePort | undefined): boolean => {
     const verdict = port && tables.checkPolicies(direction, port, packet)
     if (verdict === undefined) return true

@@ -4,6 +4,7 @@
 import type { Packet } from '../../../linux/network/packet.ts'
 import { milliseconds } from '../../../simulator/micros.ts'
 import { NETWORK_POLICIES } from '../../api/groups/networking.ts'
+import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
 import { getMachineAddress, PROBER_HOST } from '../../api/machine-names.ts'
 import { NAMESPACES, PODS } from '../../api/resources.ts'
 import type { PolicyVerdict } from '../../network/datapath/hops.ts'
@@ -12,7 +13,7 @@ import type { RequestSender } from '../../network/traffic.ts'
 import { client, ensureWatching, findPodByAddress } from './network-informers.ts'
 import type { NetworkState, NodeNetwork } from './network-state.ts'
 import type { ConnectionEndpoint } from './policy-rules.ts'
-import { evaluatePolicies } from './policy-rules.ts'
+import { evaluatePolicies, toCoreDnsEndpoint } from './policy-rules.ts'
 
 /** If the apiserver doesn't respond within this time, packets are evaluated against the cached data. */
 const SYNC_TIMEOUT = milliseconds(250)
@@ -63,7 +64,11 @@ export function checkPolicies(
   }
   return evaluatePolicies(policies, direction, {
     from: resolveEndpoint(packet.source),
-    to: resolveEndpoint(packet.destination),
+    // With CoreDNS, DNAT has already replaced this address.
+    to:
+      packet.destination === DNS_ADDRESS
+        ? toCoreDnsEndpoint(packet.source, client.get(state, NAMESPACES, 'kube-system')?.metadata.labels)
+        : resolveEndpoint(packet.destination),
     port: packet.destinationPort,
     protocol: packet.protocol.toUpperCase(),
   })

@@ -29,6 +29,25 @@ export interface Connection {
   readonly protocol: string
 }
 
+/** The parts of a CoreDNS Pod that an egress rule can select. */
+const CORE_DNS_POD = {
+  metadata: { namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
+  spec: { containers: [{ ports: [{ name: 'dns', containerPort: 53 }] }] },
+} as unknown as Pod
+
+/**
+ * Stands in for CoreDNS where each node answers DNS queries itself, so that policies work as in a real cluster.
+ * @param clientAddress An `ipBlock` that covers the Pod network covers both Pods.
+ */
+export const toCoreDnsEndpoint = (
+  clientAddress: string,
+  namespaceLabels: Labels | undefined,
+): ConnectionEndpoint => ({
+  address: clientAddress,
+  pod: CORE_DNS_POD,
+  namespaceLabels,
+})
+
 /**
  * Returns the verdict for the client (`Egress`) or the server (`Ingress`), or undefined if no policy selects
  * that side.

@@ -374,8 +374,7 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
   },
   'an egress policy without DNS': {
     actions: [allowEgress('')],
-    heading: /^With CoreDNS, NetworkPolicy egress would also block DNS/,
-    says: /names still resolve/,
+    heading: /^NetworkPolicy egress also blocks DNS/,
   },
   'an egress policy that allows CoreDNS by its labels': {
     actions: [
@@ -386,10 +385,20 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
     heading: /^The policy applies at once/,
     omits: /DNS/,
   },
-  'a lookup under an egress policy, without CoreDNS': {
+  'a lookup under an egress policy that omits DNS': {
     actions: [
       pod('client', `containers: [${busybox('main', 'sleep 3600')}]`),
       allowEgress('{to: [{podSelector: {}}]}'),
+      run('kubectl exec client -- wget -T 3 -qO- shop'),
+    ],
+    heading: /^The request timed out/,
+  },
+  'a lookup under an egress policy that allows DNS': {
+    actions: [
+      pod('client', `containers: [${busybox('main', 'sleep 3600')}]`),
+      allowEgress(
+        '{to: [{podSelector: {}}]}, {to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}]}',
+      ),
       run('kubectl exec client -- wget -T 3 -qO- shop'),
     ],
     heading: /responded with 200 through Service shop/,

@@ -3,7 +3,7 @@
 
 import type { NetworkPolicy } from '../../../../cluster/api/groups/networking.ts'
 import type { Pod, PodSpec, Service } from '../../../../cluster/api/objects.ts'
-import { evaluatePolicies } from '../../../../cluster/node/network/policy-rules.ts'
+import { evaluatePolicies, toCoreDnsEndpoint } from '../../../../cluster/node/network/policy-rules.ts'
 import { parseTime } from '../../../../linux/encodings/time.ts'
 import { getNested } from '../../../../simulator/json.ts'
 import { seconds } from '../../../../simulator/micros.ts'
@@ -162,20 +162,15 @@ const describeServiceSetting: Rule = ({ effects }) => {
   return null
 }
 
-/** The parts of a CoreDNS Pod that an egress rule can select. */
-const DNS_POD = {
-  metadata: { namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
-  spec: { containers: [{ ports: [{ name: 'dns', containerPort: DNS_PORT }] }] },
-} as unknown as Pod
-
-function canReachCoreDns(cluster: Snapshot, client: Pod): boolean {
-  // An `ipBlock` that covers the Pod network covers both Pods.
-  const toEndpoint = (pod: Pod) => ({
-    pod,
-    address: client.status.podIP ?? '',
-    namespaceLabels: cluster.get('Namespace', '', pod.metadata.namespace ?? '')?.metadata.labels,
-  })
-  const connection = { from: toEndpoint(client), to: toEndpoint(DNS_POD), port: DNS_PORT, protocol: 'UDP' }
+function canReachCoreDns(cluster: Snapshot, pod: Pod): boolean {
+  const address = pod.status.podIP ?? ''
+  const labelsOf = (namespace = '') => cluster.get('Namespace', '', namespace)?.metadata.labels
+  const connection = {
+    from: { pod, address, namespaceLabels: labelsOf(pod.metadata.namespace) },
+    to: toCoreDnsEndpoint(address, labelsOf('kube-system')),
+    port: DNS_PORT,
+    protocol: 'UDP',
+  }
   return (
     evaluatePolicies(cluster.all<NetworkPolicy>('NetworkPolicy'), 'Egress', connection)?.allowedBy !== null
   )
@@ -193,9 +188,7 @@ const describeBlockedDns: Rule = ({ effects, before, after }) => {
         canReachCoreDns(before, pod) &&
         !canReachCoreDns(after, pod),
     )
-  // Without CoreDNS, each node resolves names for its Pods, and no policy applies to that.
-  const hasCoreDns = after.get('Service', 'kube-system', 'kube-dns') !== undefined
-  return pods.length === 0 ? null : { kind: 'dns-blocked', object, pods, hasCoreDns }
+  return pods.length === 0 ? null : { kind: 'dns-blocked', object, pods }
 }
 
 const describeNodeName: Rule = (comparison) => {

@@ -72,24 +72,15 @@ export const SETTING_WORDINGS = {
         '其他节点会丢弃这些连接，所以要靠负载均衡器的健康检查把它们排除。Pod 能看到客户端的 IP 地址。',
       ),
     ),
-  'dns-blocked': ({ object, pods, hasCoreDns }: About<{ pods: readonly Named[]; hasCoreDns: boolean }>) =>
-    hasCoreDns
-      ? state(
-          `${nameOf(object)} also blocks DNS for ${nameAll(pods).en}`,
-          `${nameOf(object)} 也阻断了${nameAll(pods).zh} 的 DNS 查询`,
-          text(
-            'No name resolves until an egress rule allows port 53 of the cluster’s DNS.',
-            '只有用出站规则放行集群 DNS 的 53 端口，才能解析域名。',
-          ),
-        )
-      : state(
-          `With CoreDNS, ${nameOf(object)} would also block DNS`,
-          `如果集群使用 CoreDNS，${nameOf(object)} 也会阻断 DNS 查询`,
-          text(
-            'Most clusters run CoreDNS, so an egress rule must allow its port 53. Here names still resolve, because each node answers DNS queries itself.',
-            '多数集群使用 CoreDNS，所以需要用出站规则放行它的 53 端口。本集群由各节点自己响应 DNS 查询，所以域名仍能解析。',
-          ),
-        ),
+  'dns-blocked': ({ object, pods }: About<{ pods: readonly Named[] }>) =>
+    state(
+      `${nameOf(object)} also blocks DNS for ${nameAll(pods).en}`,
+      `${nameOf(object)} 也阻断了${nameAll(pods).zh} 的 DNS 查询`,
+      text(
+        'No name resolves until an egress rule allows port 53 of the cluster’s DNS.',
+        '只有用出站规则放行集群 DNS 的 53 端口，才能解析域名。',
+      ),
+    ),
   'kubelet-rejected': ({ node, reason }: About<{ node: string; reason: string }>) =>
     state(
       `The kubelet on ${quoteName(node)} rejected the Pod: ${quoteName(reason)}`,
