@@ -1,6 +1,7 @@
 // Log messages for machines and their Nodes. `t(past, present)` selects the past tense for the log, or the
 // present tense for predicted entries.
 
+import { parseMachineName } from '../../../../cluster/api/machine-names.ts'
 import { text } from '../../../../simulator/localized-text.ts'
 import { faultHeading } from '../../../commands/fault-messages.ts'
 import { shortPodName } from '../../../explanations/diagnosis/subject-phrase.ts'
@@ -33,7 +34,7 @@ export const MACHINE_MESSAGES = {
     format: ({ entries, t }) => {
       // The diagram draws a control plane node apart from the workers, so one count would contradict it.
       const names = [...new Set(entries.map(({ subject }) => subject))]
-      const groups = groupBy(names, (name) => name.startsWith('control-plane')).values()
+      const groups = groupBy(names, (name) => parseMachineName(name)?.role).values()
       const nodes = formatLocalizedList(
         [...groups].map(([name = '', ...others]) =>
           others.length === 0 ? untranslated(name) : formatCount(others.length + 1, 'node', '节点'),
