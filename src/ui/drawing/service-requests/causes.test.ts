@@ -84,6 +84,8 @@ test.each([
 test.each([
   ['crashed the container in shop', 'crashed'],
   ['停止了 node-1 的 kubelet', '停止了'],
+  ['切断了 node-2 的网络', '切断了网络'],
+  ['切断了 node-2 与 control-plane-1 之间的网络', '切断了网络'],
   ['让 shop 的容器崩溃了', '容器崩溃'],
   ['让 node-1 的 kubelet 卡住了', '卡住'],
   ['把 node-1 的时钟调准了', '时钟调准'],

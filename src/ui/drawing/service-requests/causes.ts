@@ -79,9 +79,10 @@ export function layoutCauseLabels(
     .toReversed()
 }
 
-/** Shortens a fault's label to its verb phrase: the first word, or what follows the target after 让, 把 or 给. */
+/** Shortens a fault's label to its verb phrase: the first word, or in Chinese the words around the target. */
 export const abbreviateFault = (label: string): string =>
-  /^[让把给] .+ 的?(\S+?)了?$/.exec(label)?.[1] ?? label.replace(/ .*/, '')
+  /^[让把给] .+ 的?(\S+?)了?$/.exec(label)?.[1] ??
+  label.replace(/^(\p{Script=Han}+) .* (?:之间)?的(\p{Script=Han}+)$/u, '$1$2').replace(/ .*/, '')
 
 /** Matches `-58bf9bc696-` in `shop-58bf9bc696-c666v`. */
 const POD_TEMPLATE_HASH = /-[a-z0-9]{8,10}-(?=[a-z0-9]{5}$)/
