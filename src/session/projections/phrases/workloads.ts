@@ -13,6 +13,8 @@ import type { Phrases } from './phrase.ts'
 /** Longer lists are shown as a count. */
 const MAX_LISTED_PODS = 3
 
+const countPods = (count: number): string => (count === 1 ? '1 Pod' : `${count} Pods`)
+
 const formatPodNames = (pods: readonly string[]): LocalizedText =>
   pods.length > MAX_LISTED_PODS
     ? text(`${pods.length} Pods`, `${pods.length} 个 Pod`)
@@ -85,8 +87,11 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     )
   },
   'create-daemon-pods': ({ toCreate }) =>
-    text(`${toCreate} nodes need a Pod`, `${toCreate} 个节点还缺 Pod：创建`),
-  'delete-daemon-pods': ({ toDelete }) => text(`deleting ${toDelete} Pods`, `删除 ${toDelete} 个 Pod`),
+    text(
+      `${toCreate === 1 ? '1 node needs' : `${toCreate} nodes need`} a Pod`,
+      `${toCreate} 个节点还缺 Pod：创建`,
+    ),
+  'delete-daemon-pods': ({ toDelete }) => text(`deleting ${countPods(toDelete)}`, `删除 ${toDelete} 个 Pod`),
   'report-daemon-pods': ({ ready, desired }) =>
     text(
       `${ready} of ${desired} nodes have a ready Pod: updating status`,
@@ -115,10 +120,11 @@ export const JOB_PHRASES: Phrases<JobFact> = {
     ),
   'delete-job-pods': ({ active, desired, toDelete }) =>
     text(
-      `${active} Pods active, ${desired} desired: deleting ${toDelete}`,
+      `${countPods(active)} active, ${desired} desired: deleting ${toDelete}`,
       `期望 ${desired} 个 Pod，${active} 个在运行：删除 ${toDelete} 个`,
     ),
-  'end-job': ({ why, active }) => text(`${why}: deleting ${active} Pods`, `${why}：删除 ${active} 个 Pod`),
+  'end-job': ({ why, active }) =>
+    text(`${why}: deleting ${countPods(active)}`, `${why}：删除 ${active} 个 Pod`),
   'report-job': ({ succeeded, desired, active }) =>
     text(
       `${succeeded} of ${desired} succeeded, ${active} active: updating status`,
@@ -157,7 +163,10 @@ export const JOB_PHRASES: Phrases<JobFact> = {
 export const SCALING_PHRASES: Phrases<ScalingFact> = {
   'measure-load': ({ target }) => text(`reading the metrics of ${target}`, `查看 ${target} 的负载`),
   'compute-replicas': ({ target, result }) =>
-    text(`the load of ${target} calls for ${result} Pods`, `按 ${target} 的负载，需要 ${result} 个 Pod`),
+    text(
+      `the load of ${target} calls for ${countPods(result)}`,
+      `按 ${target} 的负载，需要 ${result} 个 Pod`,
+    ),
   'scale-to-load': ({ target, current, desired, metric }) =>
     metric === undefined
       ? text(
