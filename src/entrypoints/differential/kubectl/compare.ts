@@ -4,16 +4,21 @@ import type { Outcome } from './case.ts'
 
 /**
  * - `declared`: the outcomes differ, and the built-in kubectl says that something is not simulated.
+ * - `layout`: the same lines are printed, but in another order or with other spacing.
  * - `output`: only the printed text differs.
  * - `result`: the exit code, an object or a file differs.
  * - `bypass`: the built-in kubectl does what the real one is forbidden to do.
  */
-export type Verdict = 'same' | 'declared' | 'output' | 'result' | 'bypass'
+export type Verdict = 'same' | 'declared' | 'layout' | 'output' | 'result' | 'bypass'
 
 const MASKS: readonly (readonly [RegExp, string])[] = [
   [/\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?/g, 'TIME'],
   [/\w{3} \w{3} +\d+ \d\d:\d\d:\d\d UTC \d{4}/g, 'TIME'],
   [/^([IWE])\d{4} [\d:.]+ +\d+ /gm, '$1 TIME '],
+  // An informer's backoff is random, so the number of its attempts varies.
+  [/^(E TIME reflector.*\n)\1+/gm, '$1'],
+  // The real client logs these whenever it refreshes its discovery cache, which the built-in one doesn't have.
+  [/^E TIME memcache\.go.*couldn't get resource list.*\n/gm, ''],
   [/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g, 'UID'],
   [/(resourceVersion"?: ?)"\d+"/g, '$1VERSION'],
   // The real client ends a token with a newline only on a terminal.
@@ -64,9 +69,12 @@ const toYaml = (value: unknown): string =>
 /** kubectl evicts Pods and follows logs concurrently, and lists clusters in the random order of a Go map. */
 const isUnordered = (line: string): boolean => / drain | logs -f -l| get-clusters/.test(line)
 
+/** Separates lines, and the errors in a bracketed list. */
+const UNORDERED_SEPARATOR = /[\n[\]]|, (?=error when)/
+
 function normalize(line: string, { exitCode, stdout, stderr, objects, files }: Outcome) {
   const order = (text: string): string =>
-    isUnordered(line) ? [...new Set(text.split('\n'))].sort().join('\n') : text
+    isUnordered(line) ? [...new Set(text.split(UNORDERED_SEPARATOR))].sort().join('\n') : text
   return {
     'exit code': String(exitCode ?? 'still running'),
     objects: mask(toYaml(objects)).replace(ALLOCATED_VALUE, 'ALLOCATED'),
@@ -75,6 +83,19 @@ function normalize(line: string, { exitCode, stdout, stderr, objects, files }: O
     stderr: order(mask(stderr)),
   }
 }
+
+/** A JSON member has a comma unless it is the last, and a YAML field has a dash if it is the first of its item. */
+const sortLines = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) =>
+      line
+        .trim()
+        .replace(/^- |,$/g, '')
+        .replace(/\s+/g, ' '),
+    )
+    .sort()
+    .join('\n')
 
 const MAX_REPORTED_LINES = 12
 
@@ -116,6 +137,10 @@ export function compareOutcomes(
     .split('\n')
     .some((text) => text.includes('not simulated') && !real.stderr.includes(text))
   if (isDeclared) return { verdict: 'declared', details }
-  const differsOnlyInOutput = parts.every((part) => part === 'stdout' || part === 'stderr')
-  return { verdict: differsOnlyInOutput ? 'output' : 'result', details }
+  if (parts.some((part) => part !== 'stdout' && part !== 'stderr')) return { verdict: 'result', details }
+  // With `--sort-by`, the order is the result.
+  const hasSameLines =
+    !line.includes('--sort-by') &&
+    parts.every((part) => sortLines(expected[part]) === sortLines(actual[part]))
+  return { verdict: hasSameLines ? 'layout' : 'output', details }
 }

@@ -24,7 +24,7 @@ const EXCLUSIONS: Readonly<Record<string, RegExp>> = {
     /(?: -f| -k|kustomize| cp(?: .*)?|-file|-directory|--cert|--key|--client-\w+)[ =](?:[\w.]+=)?(?:\/|\.\.)/,
   'needs credentials, which kubectl sends only over TLS': / --(?:kubeconfig|context|token)\b/,
   'crashes the real kubectl 1.35.2': / debug -f /,
-  'prints a help page, which we word ourselves': / (?:--help|-h)\b/,
+  'prints a help page, which we word ourselves': / (?:--help|-h)\b|^kubectl(?: --as=\S+)? top$/,
 }
 
 /** Drops the command after `--` and any here-document, leaving the arguments that kubectl interprets. */
@@ -78,10 +78,18 @@ export class CaseRunner {
     if (!hasApi) return null
     if (source !== this.lastSource) this.realKubectl.clearCache()
     this.lastSource = source
+    const result = await this.compare(cluster, line, files)
+    if (result.verdict !== 'output' && result.verdict !== 'result') return { ...testCase, ...result }
+    // The two clients send their requests at different times, which matters until the cluster has settled.
+    const settledCluster = copyCluster(cluster)
+    runCommand(settledCluster, buildScript('sleep 20'))
+    return { ...testCase, ...(await this.compare(settledCluster, line, files)) }
+  }
+
+  private async compare(cluster: Session, line: string, files: HomeFiles) {
     const builtIn = runBuiltIn(cluster, line, files)
     const real = await this.realKubectl.run(cluster, line, files, builtIn)
     return {
-      ...testCase,
       ...compareOutcomes(line, real, builtIn),
       realError: (real.exitCode ?? 0) === 0 ? null : real.stderr,
     }
