@@ -22,6 +22,7 @@ spec:
 test.each([
   ['error parsing web.yaml: line 3, column 7: bad indentation', 3, 7],
   ['error: yaml: line 12: did not find expected key', 12, null],
+  ['error converting YAML to JSON: yaml: line 12: did not find expected key', 13, null],
   ['The ReplicaSet "web" is invalid: spec.replicas: Invalid value: -1: must be >= 0', 11, null],
   ['The ReplicaSet "web" is invalid: spec.template.spec.containers[0].name: Invalid value: "Web"', 16, null],
   ['The ReplicaSet "web" is invalid: spec.selector: Required value', 10, null],

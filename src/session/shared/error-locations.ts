@@ -61,10 +61,14 @@ export function describeExpectedType(message: string): LocalizedText | null {
       )
 }
 
+/** In these messages, go-yaml counts from 0, so it names the line before the misaligned one. */
+const ZERO_BASED_LINE = /to JSON: yaml: line \d+: did not find expected (?:key|'-')/
+
 function parsePosition(message: string): TextPosition | null {
   const match = /\bline (\d+)(?:,? column (\d+))?/.exec(message)
   if (match === null) return null
-  return { line: Number(match[1]), column: match[2] === undefined ? null : Number(match[2]) }
+  const line = Number(match[1]) + (ZERO_BASED_LINE.test(message) ? 1 : 0)
+  return { line, column: match[2] === undefined ? null : Number(match[2]) }
 }
 
 const FIELD_PATH = String.raw`[a-z]\w*(?:\.[\w-]+|\[(?:\d+|[\w./-]+)\])+`
