@@ -1,11 +1,12 @@
 // Finds the line that sets a run apart from the others of a comparison.
 
+import { joinClauses } from '../../../session/explanations/walkthroughs/texts/phrases.ts'
 import { untranslated } from '../../../session/projections/phrases/phrase.ts'
 import type { RunSpec } from '../../../session/protocol/comparison.ts'
 import type { LinkActionReport } from '../../../session/protocol/walkthrough-link.ts'
 import { quoteName, quoteValue } from '../../../session/shared/quote-value.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
-import { mapLanguages, text } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 
 const MAX_LINE_LENGTH = 70
 const MAX_PARTS = 2
@@ -41,7 +42,5 @@ export function findChangedLine(
       if (type === 'on') return text(`Power on ${quoteName(value)}`, `${quoteName(value)} 通电`)
       return title ?? untranslated(abbreviate(value, others))
     })
-  return parts.length === 0
-    ? null
-    : mapLanguages((language) => parts.map((part) => part[language]).join(language === 'en' ? ', ' : '，'))
+  return parts.length === 0 ? null : joinClauses(parts)
 }

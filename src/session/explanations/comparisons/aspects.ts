@@ -5,7 +5,7 @@ import type { KubeObject, Node, Pod, Service } from '../../../cluster/api/object
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { getNested } from '../../../simulator/json.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
-import { mapLanguages, text } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import { seconds } from '../../../simulator/micros.ts'
 import { untranslated } from '../../projections/phrases/phrase.ts'
 import { claimNamesOf } from '../../projections/pod-references.ts'
@@ -20,7 +20,7 @@ import { nameOf } from '../walkthroughs/answer/texts/wording.ts'
 import type { WorkloadChange } from '../walkthroughs/answer/workload-changes.ts'
 import { countRestarts } from '../walkthroughs/answer/workload-changes.ts'
 import { formatDuration } from '../walkthroughs/commands/texts/format.ts'
-import { countOf } from '../walkthroughs/texts/phrases.ts'
+import { countOf, joinClauses } from '../walkthroughs/texts/phrases.ts'
 import type { Outcome } from './outcome.ts'
 import { readCondition } from './outcome.ts'
 import { readReason } from './reason.ts'
@@ -42,9 +42,6 @@ export interface Aspect extends Pick<ComparisonRow, 'kind' | 'label'> {
   readonly same?: (value: LocalizedText) => LocalizedText
 }
 
-const list = (parts: readonly LocalizedText[]): LocalizedText =>
-  mapLanguages((language) => parts.map((part) => part[language]).join(language === 'en' ? ', ' : '，'))
-
 const countPods = (count: number, en: string, chinese: string): readonly LocalizedText[] =>
   count === 0 ? [] : [text(`${countOf(count, 'Pod')} ${en}`, `${count} 个 Pod ${chinese}`)]
 
@@ -64,7 +61,9 @@ function readFate(outcome: Outcome): Value | null {
     ...countPods(listPods(outcome, 'added').length - replaced, 'added', '新建'),
   ]
   if (outcome.changes.length === 0) return null
-  return { text: parts.length === 0 ? text('No Pod added or deleted', '没有新建或删除 Pod') : list(parts) }
+  return {
+    text: parts.length === 0 ? text('No Pod added or deleted', '没有新建或删除 Pod') : joinClauses(parts),
+  }
 }
 
 function readRestarts(outcome: Outcome): Value {
@@ -114,7 +113,7 @@ function readStatus(outcome: Outcome): Value {
     }
   const readiness =
     ready === 0 ? [] : [text(`${ready}/${desired} Pods ready`, `${ready}/${desired} 个 Pod 就绪`)]
-  return { text: list([...readiness, ...problems.toSorted((a, b) => (a.en < b.en ? -1 : 1))]) }
+  return { text: joinClauses([...readiness, ...problems.toSorted((a, b) => (a.en < b.en ? -1 : 1))]) }
 }
 
 function readName({ changes }: Outcome): Value | null {
@@ -270,7 +269,8 @@ function listObjectAspects(outcomes: readonly Outcome[]): readonly Aspect[] {
       .flatMap((kind) => [...before.all(kind), ...after.all(kind)])
       .filter(
         (object) =>
-          !isSystem(object) && list(summarize(before, object)).en !== list(summarize(after, object)).en,
+          !isSystem(object) &&
+          joinClauses(summarize(before, object)).en !== joinClauses(summarize(after, object)).en,
       ),
   )
   return [...new Map(changed.map((object) => [nameOf(object), object]))].map(([name, object]) => {
@@ -282,7 +282,7 @@ function listObjectAspects(outcomes: readonly Outcome[]): readonly Aspect[] {
     return {
       kind: 'objects',
       label: untranslated(name),
-      read: ({ after }) => ({ text: list(summarize(after, object).filter(isKept)) }),
+      read: ({ after }) => ({ text: joinClauses(summarize(after, object).filter(isKept)) }),
       same: (value) => text(`${name}: ${value.en}`, `${name}：${value['zh-CN']}`),
     }
   })

@@ -6,6 +6,7 @@ import { affinityMatches, getRequiredNodeAffinity } from '../../../cluster/api/s
 import { formatTaint } from '../../../cluster/api/selectors/tolerations.ts'
 import { isAccessibleFromNode } from '../../../cluster/api/volumes/matching.ts'
 import { hasUnknownRegistry, lookUpImage, parseImage, portNumber } from '../../../cluster/images/index.ts'
+import { listContainerStatuses } from '../../projections/pod-references.ts'
 import type { Drawing } from '../../protocol/drawing-view.ts'
 import type { RootKind } from '../../protocol/problem-kinds.ts'
 import { getNodeCapacity, getPodRequest } from './causes/resources.ts'
@@ -122,8 +123,7 @@ function drawPort(origin: CauseSite, target: number | string): Result {
 
 function drawExit({ pod, workload, containerName }: CauseSite, code?: number, variable?: string): Result {
   if (pod === undefined) return undefined
-  const { initContainerStatuses = [], containerStatuses = [] } = pod.status
-  const statuses = [...initContainerStatuses, ...containerStatuses]
+  const statuses = listContainerStatuses(pod)
   const { state, lastState } = statuses.find(({ name }) => name === containerName) ?? statuses[0] ?? {}
   const exitCode = code ?? (state?.terminated ?? lastState?.terminated)?.exitCode
   if (exitCode === undefined) return undefined

@@ -7,6 +7,7 @@ import { imageProfile } from '../../../cluster/images/image-catalog.ts'
 import type { ImageOverrides } from '../../../cluster/images/image-overrides.ts'
 import { findImageOverride } from '../../../cluster/images/image-overrides.ts'
 import { groupBy } from '../../shared/group-by.ts'
+import { selectsPod } from './causes/endpoints.ts'
 import { ClusterIndex } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { subjectOf } from './subject.ts'
@@ -27,15 +28,10 @@ const listProbeUses = (container: Container): readonly PortUse[] =>
   })
 
 /** A headless Service forwards nothing, so its ports have no effect. */
-const listServiceUses = (
-  cluster: ClusterIndex,
-  { metadata: { namespace, labels = {} } }: Pod,
-): readonly PortUse[] =>
-  cluster.inNamespace<Service>('Service', namespace).flatMap((service) => {
-    const { selector = {}, clusterIP, ports = [] } = service.spec
-    const terms = Object.entries(selector)
-    const selectsPod = terms.length > 0 && terms.every(([key, value]) => labels[key] === value)
-    if (!selectsPod || clusterIP === 'None') return []
+const listServiceUses = (cluster: ClusterIndex, pod: Pod): readonly PortUse[] =>
+  cluster.inNamespace<Service>('Service', pod.metadata.namespace).flatMap((service) => {
+    const { clusterIP, ports = [] } = service.spec
+    if (!selectsPod(service, pod) || clusterIP === 'None') return []
     return ports.map(({ port, targetPort = port }) => ({ port: targetPort, user: subjectOf(service) }))
   })
 

@@ -7,7 +7,7 @@ import {
   listEnvironmentReferences,
   listVolumeReferences,
 } from '../../../../cluster/node/kubelet/pods/pod-dependencies.ts'
-import { claimNamesOf } from '../../../projections/pod-references.ts'
+import { claimNamesOf, containersOf } from '../../../projections/pod-references.ts'
 import type { ClusterIndex } from '../cluster.ts'
 
 function lacksReferencedObject(cluster: ClusterIndex, pod: Pod, containers: readonly Container[]): boolean {
@@ -62,7 +62,7 @@ export function hasBrokenTemplate(
   currentImages: readonly (string | undefined)[],
 ): boolean {
   const pod = { ...template, metadata: { ...template.metadata, namespace: metadata.namespace } } as Pod
-  const containers = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
+  const containers = containersOf(pod)
   const isMissing = ({ image = '' }: Container): boolean =>
     !currentImages.includes(image) && lookUpImage(image, cluster.view.profile) !== 'found'
   return (

@@ -2,6 +2,7 @@
 
 import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../../cluster/api/objects.ts'
 import { revisionOf } from '../../../../cluster/controllers/deployment/revisions.ts'
+import { containersOf } from '../../../projections/pod-references.ts'
 import type { RootKind } from '../../../protocol/problem-kinds.ts'
 import type { Fix } from '../../../protocol/problem-view.ts'
 import type { ClusterIndex } from '../cluster.ts'
@@ -22,7 +23,7 @@ interface TemplatedWorkload extends KubeObject {
 type Aspect = (spec: PodSpec) => unknown
 
 export const findContainer = (spec: PodSpec, name: string): Container | undefined =>
-  [...(spec.initContainers ?? []), ...spec.containers].find((container) => container.name === name)
+  containersOf({ spec }).find((container) => container.name === name)
 
 /** True if `kubectl set` and `kubectl patch` can change the template of this workload. */
 export const isEditable = ({ kind }: KubeObject): boolean =>
@@ -44,11 +45,9 @@ export function buildRollbackFix(
   const replicaSets = cluster
     .ownedBy<ReplicaSet>(workload, 'ReplicaSet')
     .toSorted((a, b) => revisionOf(b) - revisionOf(a))
-  const candidates = replicaSets.filter(({ spec }) =>
-    differInAspect(spec.template.spec, workload.spec?.template?.spec, aspect),
-  )
-  const { initContainers = [], containers = [] } = workload.spec?.template?.spec ?? {}
-  const currentImages = [...initContainers, ...containers].map(({ image }) => image)
+  const currentSpec = workload.spec?.template?.spec
+  const candidates = replicaSets.filter(({ spec }) => differInAspect(spec.template.spec, currentSpec, aspect))
+  const currentImages = currentSpec ? containersOf({ spec: currentSpec }).map(({ image }) => image) : []
   const target =
     candidates.find(({ status }) => (status.readyReplicas ?? 0) > 0) ??
     candidates.find((candidate) => !hasBrokenTemplate(cluster, candidate, currentImages))

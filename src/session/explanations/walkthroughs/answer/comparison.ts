@@ -110,6 +110,9 @@ export function extendTo(comparison: Comparison, at: number): Comparison {
   return { ...comparison, after, undisturbed: after }
 }
 
+export const listTemplateChanges = ({ effects }: Comparison, { metadata }: KubeObject): readonly Effect[] =>
+  effects.filter(({ type, round }) => type === 'template' && round.object.metadata.uid === metadata.uid)
+
 export const mayHaveActed = ({ isOnMachine, subjects }: Comparison): boolean =>
   isOnMachine || subjects.size > 0
 

@@ -12,12 +12,12 @@ import { isActuallyRunning } from '../../diagnosis/causes/pods.ts'
 import { getDesiredReplicas } from '../../diagnosis/causes/workloads.ts'
 import { controllerOf, isReady, isTerminating } from '../../diagnosis/cluster.ts'
 import { isReporting } from '../../diagnosis/health.ts'
-import { isUserWrite } from '../commands/effects.ts'
+import { isUserDeletion } from '../commands/effects.ts'
 import { specOf } from '../commands/objects.ts'
 import type { Claim, Finding } from './claim.ts'
 import { toFindings } from './claim.ts'
 import type { Comparison, Snapshot } from './comparison.ts'
-import { isActive, isSystem } from './comparison.ts'
+import { isActive, isSystem, listTemplateChanges } from './comparison.ts'
 import { explainReferences } from './references.ts'
 import type { WorkloadChange } from './workload-changes.ts'
 import { countRestarts } from './workload-changes.ts'
@@ -52,14 +52,11 @@ const explainUnready: WorkloadRule = ({ pods, restarted }, { after }) => {
   return restarted.length === 0 && object !== undefined ? { kind: 'readiness-only', object } : null
 }
 
-const explainTemplate: WorkloadRule = (
-  { object, previous, kept, removed, added },
-  { effects, after, analysis },
-) => {
-  const isChanged = effects.some(
-    ({ type, round }) => type === 'template' && round.object.metadata.uid === object.metadata.uid,
-  )
-  if (!isChanged || previous === undefined) return null
+const explainTemplate: WorkloadRule = (change, comparison) => {
+  const { object, previous, kept, removed, added } = change
+  const { after, analysis } = comparison
+  const templates = listTemplateChanges(comparison, object)
+  if (templates.length === 0 || previous === undefined) return null
   const { updateStrategy } = specOf(object)
   const type = getNested(updateStrategy, 'type')
   const { outcome } = analysis.verdict
@@ -115,10 +112,7 @@ const explainReplicas: WorkloadRule = (
   if (getDesiredReplicas(previous) !== desired)
     return isScaled && kept.length > 0 && !hasOtherLosses ? { kind: 'no-rollout', object } : null
   const isDeletedByUser = effects.some(
-    (effect) =>
-      isUserWrite(effect) &&
-      effect.round.object.kind === 'Pod' &&
-      ['marked', 'removed'].includes(effect.type),
+    (effect) => isUserDeletion(effect) && effect.round.object.kind === 'Pod',
   )
   return removed.length > 0 && added.length > 0 && isDeletedByUser
     ? { kind: 'replicas-kept', object, desired }

@@ -10,13 +10,13 @@ import type { Workload } from '../../diagnosis/causes/workloads.ts'
 import { getDesiredReplicas } from '../../diagnosis/causes/workloads.ts'
 import { isReady, isTerminating } from '../../diagnosis/cluster.ts'
 import { isReporting } from '../../diagnosis/health.ts'
-import { isUserWrite } from '../commands/effects.ts'
-import { findCondition, statusOf } from '../commands/objects.ts'
+import { isUserDeletion } from '../commands/effects.ts'
+import { countUpdatedPods, findCondition } from '../commands/objects.ts'
 import { isReplicated } from '../commands/pending-work.ts'
 import type { Claim, Finding, Rank } from './claim.ts'
 import { toFindings } from './claim.ts'
 import type { Comparison } from './comparison.ts'
-import { isActive, isSystem } from './comparison.ts'
+import { isActive, isSystem, listTemplateChanges } from './comparison.ts'
 import type { Rule } from './pods.ts'
 import {
   describeBarePod,
@@ -66,9 +66,7 @@ function findVersion(workload: Workload, other: Workload): Version {
 
 const describeRollout: Rule = (change, comparison) => {
   const { object, previous, added, removed, kept, working, desired } = change
-  const templates = comparison.effects.filter(
-    ({ type, round }) => type === 'template' && round.object.metadata.uid === object.metadata.uid,
-  )
+  const templates = listTemplateChanges(comparison, object)
   const isResumed = previous?.spec.paused === true && object.spec.paused !== true
   if (previous === undefined || (templates.length === 0 && !(isResumed && added.length > 0))) return null
   const tried = templates[0]?.round.object as Workload | undefined
@@ -86,8 +84,7 @@ const describeRollout: Rule = (change, comparison) => {
     !(object.kind === 'Deployment' && revision > revisionOf(previous))
   )
     return [{ kind: 'template-only', object }]
-  const { updatedReplicas, updatedNumberScheduled } = statusOf(object)
-  if (Number(updatedReplicas ?? updatedNumberScheduled ?? 0) < change.pods.length || working < desired)
+  if (countUpdatedPods(object) < change.pods.length || working < desired)
     return [
       { kind: 'rollout-partial', object, added, ready: added.filter(isReady).length, version },
       locate(added, comparison),
@@ -125,10 +122,7 @@ function findManner(
 ): Claim<'replaced'>['manner'] {
   if (old === undefined || successor === undefined || others.length > 0) return null
   const isDeleted = analysis.tree.roots.some(
-    (effect) =>
-      isUserWrite(effect) &&
-      effect.round.object.metadata.uid === old.metadata.uid &&
-      ['marked', 'removed'].includes(effect.type),
+    (effect) => isUserDeletion(effect) && effect.round.object.metadata.uid === old.metadata.uid,
   )
   const [remains, { nodeName: node = '' }] = [after.find(old), successor.spec]
   if (isDeleted) return 'deleted'

@@ -48,6 +48,9 @@ export const getEndTime = ({ work, round }: Effect): number => work.at(-1)?.at ?
 export const isUserWrite = (effect: Effect): boolean =>
   !isNodeAction(effect) && isFromClient(effect.round.write)
 
+export const isUserDeletion = (effect: Effect): boolean =>
+  isUserWrite(effect) && (effect.type === 'marked' || effect.type === 'removed')
+
 /** True if a controller created a Pod because a change to a quota or another policy let its retry succeed. */
 export const isRetry = ({ round, trigger }: Effect): boolean =>
   round.write.link.isInferred &&

@@ -19,6 +19,12 @@ export const specOf = (object: KubeObject | null): Fields => fieldsOf(object, 's
 export const statusOf = (object: KubeObject | null): Fields => fieldsOf(object, 'status')
 export const replicasOf = (object: KubeObject | null): number => Number(specOf(object).replicas ?? 0)
 
+/** Counts a workload's Pods that have its current template. */
+export function countUpdatedPods(workload: KubeObject): number {
+  const { updatedReplicas, updatedNumberScheduled } = statusOf(workload)
+  return Number(updatedReplicas ?? updatedNumberScheduled ?? 0)
+}
+
 export function findCondition(object: KubeObject | null, type: string): Condition | undefined {
   const { conditions } = statusOf(object)
   return Array.isArray(conditions) ? conditions.find((condition) => condition?.type === type) : undefined

@@ -26,7 +26,7 @@ import { controllerOf, isPodTerminal, isTerminating } from '../../diagnosis/clus
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import { isReporting, REPLICATED_KINDS } from '../../diagnosis/health.ts'
 import { classifyChange } from './change-types.ts'
-import { hasCondition, specOf, statusOf } from './objects.ts'
+import { countUpdatedPods, hasCondition, specOf, statusOf } from './objects.ts'
 import { findRemainingObject, listRepeatedDeletions } from './repeated-deletions.ts'
 
 export interface PendingWork {
@@ -279,8 +279,7 @@ function checkWorkload(
       'controller',
     )
   }
-  const { updatedReplicas, updatedNumberScheduled } = statusOf(workload)
-  const updated = Number(updatedReplicas ?? updatedNumberScheduled ?? 0)
+  const updated = countUpdatedPods(workload)
   return when(
     active !== desired ||
       updated < desired - Number(getNested(updateStrategy, 'rollingUpdate', 'partition') ?? 0),

@@ -1,7 +1,7 @@
 // Names, labels and buttons that the texts of all walkthroughs share.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../../simulator/localized-text.ts'
+import { mapLanguages, text } from '../../../../simulator/localized-text.ts'
 import { seconds } from '../../../../simulator/micros.ts'
 import type { WalkthroughAction, WalkthroughKind } from '../../../protocol/walkthrough-view.ts'
 import { formatList } from '../../../shared/names.ts'
@@ -32,6 +32,9 @@ export function joinSentences(...sentences: readonly (LocalizedText | null)[]): 
   const present = sentences.filter((sentence) => sentence !== null)
   return text(present.map(({ en }) => en).join(' '), present.map((sentence) => sentence['zh-CN']).join(''))
 }
+
+export const joinClauses = (parts: readonly LocalizedText[]): LocalizedText =>
+  mapLanguages((language) => parts.map((part) => part[language]).join(language === 'en' ? ', ' : '，'))
 
 /** Returns a clause such as "etcd-2 and etcd-3 are off". */
 export function areOff(hosts: readonly string[]): LocalizedText {
