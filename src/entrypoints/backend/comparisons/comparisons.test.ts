@@ -118,6 +118,19 @@ test('runs fill in as they end, and a run without an action is the baseline', as
   ])
 })
 
+test('an unready Pod that has stopped crashing isn’t in CrashLoopBackOff', async () => {
+  const script = 'for n in 1 2; do mkdir /v/$n && exit 1; done; sleep 3600'
+  const container = `{name: app, image: busybox, command: [sh, -c, "${script}"], volumeMounts: [{name: v, mountPath: /v}], readinessProbe: {tcpSocket: {port: 80}}}`
+  const create = {
+    type: 'run',
+    value: `echo '{apiVersion: v1, kind: Pod, metadata: {name: app}, spec: {volumes: [{name: v, emptyDir: {}}], containers: [${container}]}}' | kubectl apply -f -`,
+  } as const
+  const { rows } = await compare({ runs: [run('Nothing'), run('Create', create)] })
+  expect(rows.map(({ cells }) => cells[1]?.text.en)).toEqual(
+    expect.arrayContaining(['2 restarts', '1 Pod running, but not ready']),
+  )
+})
+
 test('a fix counts only if the symptom disappears', async () => {
   const broken = run('Typo', kubectl('set selector service shop app=shpo'))
   const lines = [

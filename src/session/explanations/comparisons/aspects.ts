@@ -8,7 +8,7 @@ import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import { text } from '../../../simulator/localized-text.ts'
 import { seconds } from '../../../simulator/micros.ts'
 import { untranslated } from '../../projections/phrases/phrase.ts'
-import { claimNamesOf } from '../../projections/pod-references.ts'
+import { claimNamesOf, listContainerStatuses } from '../../projections/pod-references.ts'
 import type { ComparisonCell, ComparisonRow, PodCondition } from '../../protocol/comparison.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { quoteMessage, quoteName } from '../../shared/quote-value.ts'
@@ -53,6 +53,9 @@ const listPods = ({ changes }: Outcome, field: 'pods' | 'removed' | 'added' | 'r
 
 const asSentence = (value: LocalizedText): LocalizedText => value
 
+/** Counts vary by chance. For example, the same rollout loses a few requests in one run, and none in the next. */
+const areCountsFar = (fewer: number, more: number): boolean => more >= 3 * fewer && more >= fewer + 5
+
 function readFate(outcome: Outcome): Value | null {
   const replaced = sum(outcome, ({ removed, added }) => Math.min(removed.length, added.length))
   const parts = [
@@ -73,7 +76,11 @@ function readRestarts(outcome: Outcome): Value {
     0,
   )
   if (count === 0) return { text: text('No restart', '没有重启') }
-  return { key: String(Math.min(2, count)), text: text(countOf(count, 'restart'), `重启 ${count} 次`) }
+  return {
+    key: String(Math.min(2, count)),
+    amount: count,
+    text: text(countOf(count, 'restart'), `重启 ${count} 次`),
+  }
 }
 
 /** The status that kubectl shows alternates within a back-off, so this names the back-off. */
@@ -82,7 +89,13 @@ function readPodStatus(cluster: Snapshot, pod: Pod): string | null {
   if (isTerminating(pod)) return 'Terminating'
   if (isReady(pod)) return null
   if (/ImagePull/.test(status)) return 'ImagePullBackOff'
-  return countRestarts(cluster, pod) > 1 ? 'CrashLoopBackOff' : status
+  const isBackingOff = listContainerStatuses(pod).some(
+    ({ restartCount, ready, state }) =>
+      restartCount > 1 &&
+      !ready &&
+      (state?.terminated !== undefined || state?.waiting?.reason === 'CrashLoopBackOff'),
+  )
+  return isBackingOff ? 'CrashLoopBackOff' : status
 }
 
 function readStatus(outcome: Outcome): Value {
@@ -200,7 +213,13 @@ const readApi = ({ after }: Outcome): Value =>
 /** In the order that breaks a tie between rows. */
 const ASPECTS: readonly Aspect[] = [
   { kind: 'pods', label: text('Pods', 'Pod'), read: readFate, bands: 'draws' },
-  { kind: 'pods', label: text('Restarts', '重启'), read: readRestarts, bands: 'decides' },
+  {
+    kind: 'pods',
+    label: text('Restarts', '重启'),
+    read: readRestarts,
+    isFar: areCountsFar,
+    bands: 'decides',
+  },
   { kind: 'pods', label: text('At the end', '最终状态'), read: readStatus, same: asSentence },
   { kind: 'pods', label: text('Pod name', 'Pod 名称'), read: readName },
   { kind: 'pods', label: text('Volume claim', 'PVC'), read: readClaims },
@@ -216,7 +235,7 @@ const ASPECTS: readonly Aspect[] = [
     kind: 'requests',
     label: text('Requests', '请求'),
     read: readRequests,
-    isFar: (fewer, more) => more >= 3 * fewer && more >= fewer + 5,
+    isFar: areCountsFar,
     bands: 'decides',
     same: asSentence,
   },

@@ -27,8 +27,8 @@ import { runCheck, runFix } from './trials.ts'
 const MAX_ROWS = 4
 const MAX_SAME_SENTENCES = 3
 const NO_DIFFERENCE = text(
-  'No difference was found in Pods, requests or Events.',
-  '在 Pod、请求和事件中没有发现差异。',
+  'No difference was found in Pods or requests. Counts and durations vary by chance, so small gaps are ignored.',
+  '在 Pod 和请求中没有发现差异。次数和耗时会随机波动，所以较小的差距不算差异。',
 )
 
 export interface Run extends Period, Omit<ComparisonRun, 'picture'> {
