@@ -49,6 +49,7 @@ const CLAIM = apply(
   `spec: {${STORAGE}, resources: {requests: {storage: 1Gi}}}`,
 )
 const PDB = run('kubectl create pdb shop --selector=app=shop --min-available=3')
+const LOOSE_PDB = run('kubectl create pdb shop --selector=app=shop --min-available=2')
 const ROLL_OUT = run('kubectl set image deployment/shop shop=nginx:1.27')
 const DELETE_POD = 'kubectl delete $(kubectl get pods -l app=shop -o name | head -n 1)'
 
@@ -447,6 +448,69 @@ export const HARD_QUESTIONS: Readonly<Record<string, HardQuestion>> = {
     ],
     heading: /^Deployment web has 3\/3 Pods ready/,
     says: /writes 2 objects\n.*: Deployment web and Service web\./,
+  },
+  'a new image for a Deployment without replicas': {
+    actions: [
+      workload('Deployment', 'web', nginx()),
+      run('kubectl scale deployment web --replicas=0'),
+      run('kubectl set image deployment/web web=nginx:1.28'),
+    ],
+    heading: /^The template of Deployment web changed, but it has no Pods/,
+    omits: /back on/,
+  },
+  'a scale-up of Pods that can’t start': {
+    actions: [
+      run('kubectl create deployment web --image=nginx:nope'),
+      run('kubectl scale deployment web --replicas=3'),
+    ],
+    heading: /nginx:nope|^Deployment web has 0\/3/,
+    omits: /keep running/,
+  },
+  'a missing image after another': {
+    actions: [
+      run('kubectl set image deployment/shop shop=nginx:nope'),
+      run('kubectl set image deployment/shop shop=nginx:nope2'),
+    ],
+    heading: /nginx:nope2/,
+    says: /doesn’t roll back automatically/,
+    omits: /rollout undo/,
+  },
+  'an uncordon for which a Pod is waiting': {
+    actions: [
+      run('kubectl cordon node-1 node-2 node-3'),
+      run('kubectl scale deployment shop --replicas=4'),
+      run('kubectl uncordon node-2'),
+    ],
+    heading: /^Deployment shop has 4\/4 Pods ready/,
+    says: /only new or unscheduled Pods can go there/,
+  },
+  'a replacement on the host network': {
+    actions: [
+      workload('Deployment', 'web', `hostNetwork: true, nodeName: node-1, ${nginx()}`),
+      run('kubectl delete pod -l app=web'),
+    ],
+    heading: /^A different Pod took its place/,
+    says: /has a new name, and uses the node’s IP address/,
+    omits: /name and IP address/,
+  },
+  'a deleted Pod whose claim has no volume': {
+    actions: [
+      CLAIM,
+      pod('app', `volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], ${nginx()}`),
+      run('kubectl delete pod app'),
+    ],
+    heading: /Pod app/,
+    omits: /with the data/,
+  },
+  'a deletion that a PDB would have allowed': {
+    actions: [LOOSE_PDB, run(DELETE_POD)],
+    heading: /^A different Pod took its place/,
+    omits: /didn’t prevent/,
+  },
+  'a deletion of more Pods than a PDB allows': {
+    actions: [LOOSE_PDB, run('kubectl delete pods --all')],
+    heading: /^Deployment shop replaced 3 Pods/,
+    says: /didn’t prevent this/,
   },
   'a Service without endpoints': {
     actions: [run('kubectl delete deployment shop')],

@@ -3,6 +3,7 @@
 import type { PodDisruptionBudget } from '../../../../cluster/api/groups/policy.ts'
 import type { Node, Pod, Service } from '../../../../cluster/api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../../../cluster/api/selectors/label-selector.ts'
+import type { PersistentVolumeClaim } from '../../../../cluster/api/volumes/objects.ts'
 import { getNested } from '../../../../simulator/json.ts'
 import { isOperational } from '../../../projections/outage.ts'
 import { claimNamesOf } from '../../../projections/pod-references.ts'
@@ -13,7 +14,7 @@ import { getDesiredReplicas } from '../../diagnosis/causes/workloads.ts'
 import { controllerOf, isReady, isTerminating } from '../../diagnosis/cluster.ts'
 import { isReporting } from '../../diagnosis/health.ts'
 import { isUserDeletion } from '../commands/effects.ts'
-import { specOf } from '../commands/objects.ts'
+import { countUpdatedPods, specOf } from '../commands/objects.ts'
 import type { Claim, Finding } from './claim.ts'
 import { toFindings } from './claim.ts'
 import type { Comparison, Snapshot } from './comparison.ts'
@@ -26,6 +27,18 @@ type WorkloadRule = (change: WorkloadChange, comparison: Comparison) => Claim | 
 
 const MAX_RULES = 2
 const SURVIVALS: readonly Claim['kind'][] = ['containers-survive', 'readiness-only']
+
+const keepsRunning = ({ before, after }: Comparison, pod: Pod): boolean =>
+  isActuallyRunning(before, pod) &&
+  isActuallyRunning(after, pod) &&
+  countRestarts(after, pod) === countRestarts(before, pod)
+
+/** True if the template that the workload had before the subject was running in ready Pods. */
+function hadWorkingTemplate({ previous, kept, removed, wasWorking }: WorkloadChange): boolean {
+  // Any Pod that wasn't working may be one of those with that template.
+  const broken = kept.length + removed.length - wasWorking
+  return previous !== undefined && countUpdatedPods(previous) > Math.max(0, broken)
+}
 
 const explainRestart: WorkloadRule = ({ restarted, kept }, { before }) => {
   const pod = restarted.find((candidate) => kept.includes(candidate))
@@ -65,21 +78,23 @@ const explainTemplate: WorkloadRule = (change, comparison) => {
     return { kind: 'old-template-kept', object }
   if (kept.length > 0 && Number(getNested(updateStrategy, 'rollingUpdate', 'partition')) > 0)
     return { kind: 'partition', object }
-  if (outcome === 'blocked' && added.some((pod) => !isReady(pod))) return { kind: 'no-rollback', object }
+  if (outcome === 'blocked' && added.some((pod) => !isReady(pod)))
+    return { kind: 'no-rollback', object, canUndo: templates.length === 1 && hadWorkingTemplate(change) }
   const emptied = removed
     .flatMap((pod) => after.get('ReplicaSet', pod.metadata.namespace, controllerOf(pod)?.name ?? '') ?? [])
     .find((replicaSet) => specOf(replicaSet).replicas === 0)
   return outcome === 'done' && emptied !== undefined ? { kind: 'replica-set-kept', object: emptied } : null
 }
 
-const explainStorage: WorkloadRule = ({ removed, added }, { after }) => {
+const explainStorage: WorkloadRule = ({ removed, added }, { before, after }) => {
   const claims = removed
     .flatMap((pod) =>
       claimNamesOf(pod).flatMap(
-        (name) => after.get('PersistentVolumeClaim', pod.metadata.namespace, name) ?? [],
+        (name) =>
+          after.get<PersistentVolumeClaim>('PersistentVolumeClaim', pod.metadata.namespace, name) ?? [],
       ),
     )
-    .filter((claim) => !isTerminating(claim))
+    .filter((claim) => !isTerminating(claim) && before.find(claim)?.status.phase === 'Bound')
   const users = added.filter((pod) =>
     claims.some(({ metadata }) => claimNamesOf(pod).includes(metadata.name)),
   )
@@ -88,29 +103,45 @@ const explainStorage: WorkloadRule = ({ removed, added }, { after }) => {
   return added.length > 0 && object !== undefined ? { kind: 'empty-dir-lost', object } : null
 }
 
-const explainBudget: WorkloadRule = ({ removed }, { after, analysis }) => {
+/** Names a budget only if it would have refused to let the same Pods be evicted. */
+const explainBudget: WorkloadRule = ({ object: workload, removed }, comparison) => {
+  const { before, after, analysis } = comparison
   const isBypassed = ({ metadata }: Pod): boolean =>
     !analysis.origin.writes.some(
       ({ subresource, name }) => subresource === 'eviction' && name === metadata.name,
     )
-  for (const pod of removed.filter(isBypassed)) {
-    const object = after
-      .inNamespace<PodDisruptionBudget>('PodDisruptionBudget', pod.metadata.namespace)
-      .find(({ spec }) => selectorMatches(selectorFromObject(spec.selector), pod.metadata.labels))
-    if (object !== undefined) return { kind: 'budget-bypassed', object, pod }
+  const isReleased = (pod: Pod): boolean => {
+    const remains = after.find(pod)
+    return remains !== undefined && isActive(remains)
+  }
+  const disrupted = removed.filter((pod) => isReady(pod) && isBypassed(pod) && !isReleased(pod))
+  const isRollout = listTemplateChanges(comparison, workload).length > 0
+  for (const object of after.inNamespace<PodDisruptionBudget>(
+    'PodDisruptionBudget',
+    workload.metadata.namespace,
+  )) {
+    const selector = selectorFromObject(object.spec.selector)
+    const pods = disrupted.filter(({ metadata }) => selectorMatches(selector, metadata.labels))
+    const allowed = before.find(object)?.status.disruptionsAllowed ?? Number.POSITIVE_INFINITY
+    // A rollout may remove its Pods one by one, which any allowed disruption permits.
+    const pod = isRollout && allowed > 0 ? undefined : pods[allowed]
+    if (pod !== undefined) return { kind: 'budget-bypassed', object, pod }
   }
   return null
 }
 
 const explainReplicas: WorkloadRule = (
   { object, previous, current, removed, added, kept, desired, isScaled, hasOtherLosses },
-  { effects },
+  comparison,
 ) => {
+  const { effects } = comparison
   if (previous === undefined || current === undefined || !['Deployment', 'StatefulSet'].includes(object.kind))
     return null
   if (effects.some(({ type }) => type === 'template')) return null
-  if (getDesiredReplicas(previous) !== desired)
-    return isScaled && kept.length > 0 && !hasOtherLosses ? { kind: 'no-rollout', object } : null
+  if (getDesiredReplicas(previous) !== desired) {
+    const areOthersRunning = kept.length > 0 && kept.every((pod) => keepsRunning(comparison, pod))
+    return isScaled && areOthersRunning && !hasOtherLosses ? { kind: 'no-rollout', object } : null
+  }
   const isDeletedByUser = effects.some(
     (effect) => isUserDeletion(effect) && effect.round.object.kind === 'Pod',
   )
@@ -215,11 +246,9 @@ export function explainUnchanged(
   comparison: Comparison,
   changes: readonly WorkloadChange[],
 ): readonly Finding[] {
-  const { before, after } = comparison
-  const running = after
+  const running = comparison.after
     .all<Pod>('Pod')
-    .filter((pod) => isActive(pod) && isActuallyRunning(before, pod) && isActuallyRunning(after, pod))
-    .filter((pod) => countRestarts(after, pod) === countRestarts(before, pod))
+    .filter((pod) => isActive(pod) && keepsRunning(comparison, pod))
   const recovery = explainRecovery(comparison)
   const rules = [
     explainOutage(comparison),

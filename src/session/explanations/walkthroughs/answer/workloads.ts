@@ -72,6 +72,8 @@ const describeRollout: Rule = (change, comparison) => {
   const tried = templates[0]?.round.object as Workload | undefined
   if (tried !== undefined && deepEqual(previous.spec.template, object.spec.template))
     return [{ kind: 'rolled-back', object, version: findVersion(tried, object) }, countReady(change)]
+  // The Pods were scaled away, not replaced.
+  if (desired === 0 && removed.length > 0) return null
   // A paused Deployment already had the new template.
   const running = removed[0] ?? kept[0]
   const version = findVersion(
@@ -81,9 +83,9 @@ const describeRollout: Rule = (change, comparison) => {
   const revision = revisionOf(object)
   if (
     added.length + removed.length === 0 &&
-    !(object.kind === 'Deployment' && revision > revisionOf(previous))
+    !(object.kind === 'Deployment' && desired > 0 && revision > revisionOf(previous))
   )
-    return [{ kind: 'template-only', object }]
+    return [{ kind: 'template-only', object, hasPods: change.pods.length > 0 }]
   if (countUpdatedPods(object) < change.pods.length || working < desired)
     return [
       { kind: 'rollout-partial', object, added, ready: added.filter(isReady).length, version },
@@ -165,10 +167,13 @@ const describeReplacement: Rule = (change, comparison) => {
     interim.length === 0 ? null : { kind: 'interim-pods', objects: interim },
   ]
   const [micros, manner] = [measureReadiness(added, comparison), findManner(change, comparison)]
+  const isOnHostNetwork = added.every(({ spec }) => spec.hostNetwork === true)
   return [
     { kind: 'replaced', ...toReadiness(change), removed, added, micros, manner, isPreempted },
     ...caveats,
-    caveats.some(Boolean) ? null : { kind: 'successors', objects: added, removed, nodes: listNodes(added) },
+    caveats.some(Boolean)
+      ? null
+      : { kind: 'successors', objects: added, removed, nodes: listNodes(added), isOnHostNetwork },
   ]
 }
 

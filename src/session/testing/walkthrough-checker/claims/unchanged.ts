@@ -5,7 +5,7 @@ import type { UNCHANGED_WORDINGS } from '../../../explanations/walkthroughs/answ
 import type { Named } from '../../../explanations/walkthroughs/answer/texts/wording.ts'
 import type { Facts } from '../moment.ts'
 import { isDeleted, isLive } from '../moment.ts'
-import { read, readCondition } from '../raw-trace.ts'
+import { read, readCondition, readList } from '../raw-trace.ts'
 import type { Checks } from './check.ts'
 import { differs, hasContainerWith, listOwn, mentions, readLatest } from './check.ts'
 
@@ -37,8 +37,20 @@ const REFERENCES: Readonly<Record<Claim<'reference'>['id'], readonly [kind: RegE
 
 const hasNewTemplate = (facts: Facts, workload: Named): boolean =>
   listOwn(facts, workload).some((change) => differs(change, 'spec.template'))
-const keepsSomePod = ({ before, after }: Facts, workload: Named): boolean =>
-  after.listPods(workload).some((pod) => before.get(pod) !== undefined)
+const listKeptPods = ({ before, after }: Facts, workload: Named): readonly Named[] =>
+  after.listPods(workload).filter((pod) => before.get(pod) !== undefined)
+const keepsSomePod = (facts: Facts, workload: Named): boolean => listKeptPods(facts, workload).length > 0
+
+/** True if a ready Pod had the images of the workload's template before the subject. */
+const hadWorkingImages = ({ before }: Facts, workload: Named): boolean =>
+  before
+    .listPods(workload)
+    .filter((pod) => before.isReady(pod))
+    .some((pod) =>
+      readList(before.get(workload), 'spec.template.spec.containers').every((container) =>
+        mentions(read(pod, 'spec.containers'), String(read(container, 'image'))),
+      ),
+    )
 
 export const UNCHANGED_CHECKS: Checks<keyof typeof UNCHANGED_WORDINGS> = {
   'pods-stay': ({ objects, areReady }, facts) =>
@@ -66,22 +78,32 @@ export const UNCHANGED_CHECKS: Checks<keyof typeof UNCHANGED_WORDINGS> = {
   partition: ({ object }, facts) =>
     keepsSomePod(facts, object) &&
     Number(facts.after.read(object, 'spec.updateStrategy.rollingUpdate.partition')) > 0,
-  'no-rollback': ({ object }, facts) =>
-    hasNewTemplate(facts, object) && facts.after.listPods(object).some((pod) => !facts.after.isReady(pod)),
+  'no-rollback': ({ object, canUndo }, facts) =>
+    hasNewTemplate(facts, object) &&
+    (!canUndo || hadWorkingImages(facts, object)) &&
+    facts.after.listPods(object).some((pod) => !facts.after.isReady(pod)),
   'replica-set-kept': ({ object }, { after }) => after.read(object, 'spec.replicas') === 0,
   'empty-dir-lost': ({ object }, facts) => mentions(readLatest(facts, object, 'spec.volumes'), 'emptyDir'),
   'claims-kept': ({ objects, users }, { after }) =>
-    objects.every((claim) => !isDeleted(after.get(claim))) &&
+    objects.every(
+      (claim) => !isDeleted(after.get(claim)) && after.read(claim, 'spec.volumeName') !== undefined,
+    ) &&
     users.every((pod) =>
       objects.some(({ metadata }) => mentions(after.read(pod, 'spec.volumes'), metadata.name)),
     ),
-  'budget-bypassed': ({ object, pod }, { trace, after }) =>
+  'budget-bypassed': ({ object, pod }, { trace, before, after }) =>
     after.get(object) !== undefined &&
+    Number(before.read(object, 'status.disruptionsAllowed')) <
+      before.objects.filter((old) => old.kind === 'Pod' && before.isReady(old) && !after.isReady(old))
+        .length &&
     [...trace.requests.values()].every(
       ({ subresource, name, changes }) =>
         subresource !== 'eviction' || name !== pod.metadata.name || changes.length === 0,
     ),
-  'no-rollout': ({ object }, facts) => !hasNewTemplate(facts, object) && keepsSomePod(facts, object),
+  'no-rollout': ({ object }, facts) =>
+    !hasNewTemplate(facts, object) &&
+    keepsSomePod(facts, object) &&
+    listKeptPods(facts, object).every((pod) => keepsRunning(facts, pod)),
   'replicas-kept': ({ object, desired }, { before, after }) =>
     [before, after].every((moment) => moment.read(object, 'spec.replicas') === desired),
   'cluster-ip-kept': ({ object }, { before, after }) =>

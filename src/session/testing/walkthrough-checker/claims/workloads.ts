@@ -70,7 +70,8 @@ export const WORKLOAD_CHECKS: Checks<keyof typeof WORKLOAD_WORDINGS> = {
     listOwn(facts, object).some(({ after }) => hasVersion(after, version)) &&
     JSON.stringify(facts.before.read(object, 'spec.template')) ===
       JSON.stringify(facts.after.read(object, 'spec.template')),
-  'template-only': ({ object }, facts) =>
+  'template-only': ({ object, hasPods }, facts) =>
+    hasPods === facts.after.listPods(object).length > 0 &&
     listOwn(facts, object).some((change) => differs(change, 'spec.template')) &&
     facts.before.listPods(object).every((pod) => !listOwn(facts, pod).some(({ after }) => isDeleted(after))),
   'rollout-partial': ({ object, added, ready, version }, facts) =>
@@ -85,6 +86,7 @@ export const WORKLOAD_CHECKS: Checks<keyof typeof WORKLOAD_WORDINGS> = {
       version === null || !('image' in version) || mentions(facts.after.read(pod, 'spec'), version.image)
     return (
       hasReadiness(claim, facts) &&
+      claim.ready > 0 &&
       areRemoved(facts, object, removed) &&
       areAdded(facts, object, added) &&
       hasVersion(facts.after.get(object), version) &&
@@ -112,12 +114,14 @@ export const WORKLOAD_CHECKS: Checks<keyof typeof WORKLOAD_WORDINGS> = {
       (!isPreempted || removed.some((pod) => mentions(listOwn(facts, pod), 'PreemptionByScheduler')))
     )
   },
-  successors: ({ objects, removed, nodes }, facts) =>
+  successors: ({ objects, removed, nodes, isOnHostNetwork }, facts) =>
     areOn(facts, objects, nodes) &&
     objects.every((pod) =>
-      removed.every(
-        (old) => facts.before.read(old, 'status.podIP') !== facts.after.read(pod, 'status.podIP'),
-      ),
+      isOnHostNetwork
+        ? facts.after.read(pod, 'status.podIP') === facts.after.read(pod, 'status.hostIP')
+        : removed.every(
+            (old) => facts.before.read(old, 'status.podIP') !== facts.after.read(pod, 'status.podIP'),
+          ),
     ),
   'replacement-loop': ({ lost }, facts) =>
     lost.every((pod) => listOwn(facts, pod)[0]?.before === null && isDeleted(facts.after.get(pod))),

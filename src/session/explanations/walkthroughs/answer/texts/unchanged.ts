@@ -78,6 +78,11 @@ const REFERENCE_HEADINGS: Partial<Record<ReferenceId, LocalizedText>> = {
   mount: text('Mounted files follow the change, without a restart', '挂载的文件随之更新，Pod 不会重启'),
 }
 
+const SCHEDULED_ONCE = text(
+  'A Pod is scheduled only once, so only new or unscheduled Pods can go there.',
+  '每个 Pod 只调度一次，所以只有新建的或尚未调度的 Pod 才可能调度过去。',
+)
+
 export const UNCHANGED_WORDINGS = {
   'pods-stay': ({ objects, areReady, id }: AboutAll<{ areReady: boolean; id: ReferenceId }>) => {
     const { en, zh, verb } = nameAll(objects)
@@ -121,11 +126,14 @@ export const UNCHANGED_WORDINGS = {
       'Pods with an ordinal below the partition keep the old template.',
       '序号小于 partition 的 Pod 仍使用旧模板。',
     ),
-  'no-rollback': (_: About) =>
-    text(
-      'Kubernetes doesn’t roll back automatically. Use `kubectl rollout undo`.',
-      'Kubernetes 不会自动回滚，需要执行 `kubectl rollout undo`。',
-    ),
+  /** `canUndo` is true if the previous revision is known to work. */
+  'no-rollback': ({ canUndo }: About<{ canUndo: boolean }>) =>
+    canUndo
+      ? text(
+          'Kubernetes doesn’t roll back automatically. Use `kubectl rollout undo`.',
+          'Kubernetes 不会自动回滚，需要执行 `kubectl rollout undo`。',
+        )
+      : text('Kubernetes doesn’t roll back automatically.', 'Kubernetes 不会自动回滚。'),
   'replica-set-kept': (_: About) =>
     text(
       'The previous ReplicaSet is kept. It has 0 replicas, ready for a rollback.',
@@ -194,20 +202,14 @@ export const UNCHANGED_WORDINGS = {
     state(
       `No running Pod moves to ${quoteName(node)}`,
       `运行中的 Pod 不会迁移到 ${quoteName(node)}`,
-      text(
-        'A Pod is scheduled only once, so only new Pods can go there.',
-        '每个 Pod 只调度一次，所以只有新 Pod 才可能调度过去。',
-      ),
+      SCHEDULED_ONCE,
     ),
   'node-back': ({ node, kept }: AboutNode<{ kept: readonly Named[] }>) =>
     kept.length === 0
       ? state(
           `${quoteName(node)} is Ready again, but Pods don’t move back`,
           `${quoteName(node)} 已恢复 Ready，但 Pod 不会迁回`,
-          text(
-            'A Pod is scheduled only once, so only new Pods can go there.',
-            '每个 Pod 只调度一次，所以只有新 Pod 才可能调度过去。',
-          ),
+          SCHEDULED_ONCE,
         )
       : state(
           `${quoteName(node)} is back, and has kept its ${kept.length === 1 ? 'Pod' : 'Pods'}`,

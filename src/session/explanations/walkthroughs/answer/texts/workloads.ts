@@ -55,6 +55,21 @@ function nameVersion(version: Version): LocalizedText {
 const hasSameName = (removed: readonly Named[], added: readonly Named[]): boolean =>
   added.some(({ metadata }) => metadata.name === removed[0]?.metadata.name)
 
+/** Completes "The replacement has …". */
+function describeIdentity(isSingle: boolean, isSameName: boolean, isOnHostNetwork: boolean): LocalizedText {
+  if (!isOnHostNetwork)
+    return isSameName
+      ? text('the same name but a new IP address', '沿用原名称，但换了 IP 地址')
+      : text(isSingle ? 'a new name and IP address' : 'new names and IP addresses', '换了名称和 IP 地址')
+  const name = isSameName
+    ? text('the same name', '沿用原名称')
+    : text(isSingle ? 'a new name' : 'new names', '换了名称')
+  return text(
+    `${name.en}, and ${isSingle ? 'uses' : 'use'} the node’s IP address`,
+    `${name['zh-CN']}，使用所在节点的 IP 地址`,
+  )
+}
+
 function headReplacement(claim: Replacement): LocalizedText {
   const { object, removed, added, manner, ready, stale, desired } = claim
   const [name, { en, 'zh-CN': zh }] = [nameOf(object), formatDuration(claim.micros)]
@@ -108,10 +123,10 @@ export const WORKLOAD_WORDINGS = {
       `${nameOf(object)} was rolled back from ${nameVersion(version).en}`,
       `${nameOf(object)} 已从${nameVersion(version)['zh-CN']} 回滚`,
     ),
-  'template-only': ({ object }: About) =>
+  'template-only': ({ object, hasPods }: About<{ hasPods: boolean }>) =>
     state(
-      `The template of ${nameOf(object)} changed, but its Pods didn’t`,
-      `${nameOf(object)} 的模板已修改，但 Pod 没有变化`,
+      `The template of ${nameOf(object)} changed, but ${hasPods ? 'its Pods didn’t' : 'it has no Pods'}`,
+      `${nameOf(object)} 的模板已修改，但${hasPods ? ' Pod 没有变化' : '目前没有 Pod'}`,
     ),
   'rollout-partial': ({
     object,
@@ -198,11 +213,10 @@ export const WORKLOAD_WORDINGS = {
     objects,
     removed,
     nodes,
-  }: AboutAll<{ removed: readonly Named[]; nodes: readonly string[] }>) => {
+    isOnHostNetwork,
+  }: AboutAll<{ removed: readonly Named[]; nodes: readonly string[]; isOnHostNetwork: boolean }>) => {
     const [{ en, 'zh-CN': zh }, isSingle] = [listNodes(nodes), objects.length === 1]
-    const identity = hasSameName(removed, objects)
-      ? text('the same name but a new IP address', '沿用原名称，但换了 IP 地址')
-      : text(isSingle ? 'a new name and IP address' : 'new names and IP addresses', '换了名称和 IP 地址')
+    const identity = describeIdentity(isSingle, hasSameName(removed, objects), isOnHostNetwork)
     return compose(
       `The ${isSingle ? `replacement on ${en} has` : `replacements on ${en} have`} ${identity.en}.`,
       `位于${zh} 的新 Pod ${identity['zh-CN']}。`,
