@@ -73,7 +73,13 @@ export function StepRail() {
     return followCurrentRow(railRef.current)
   }, [currentId, isTable])
   return (
-    <nav ref={railRef} className="step-rail" aria-label={texts.steps} data-over={isOver}>
+    <nav
+      ref={railRef}
+      className="step-rail"
+      aria-label={texts.steps}
+      data-over={isOver}
+      data-step-table={isTable}
+    >
       {parentTitle == null ? null : (
         <Button
           ref={keepFocus}
