@@ -1,40 +1,41 @@
-// `npm run generate -- screenshots` records the READMEs' GIFs from the real start page, and takes screenshots of
-// an answer, a walkthrough, a lesson, an experiment and a report. Run it on an idle machine, or the GIFs stutter.
+// `npm run generate -- screenshots` makes the READMEs' pictures from the built page: the 13 steps, a comparison, an
+// answer, a lesson, an experiment and a report.
 import { join } from 'node:path'
+import { LANGUAGES } from '../../src/simulator/localized-text.ts'
 import { root } from '../run/install.mjs'
-import { recordStartPageGif } from './animated-screenshot.ts'
+import { saveStepsGif } from './animated-screenshot.ts'
 import { withBuiltPage } from './built-page-browser.ts'
 
 const VIEWPORT = { width: 1366, height: 768 }
 /** Time for the lazily loaded parts of a lesson to appear. */
 const SETTLE_MILLIS = 3_000
-const REPORT_TIMEOUT_MILLIS = 600_000
+const SIMULATION_TIMEOUT_MILLIS = 600_000
 const ANSWER_LINK = new URLSearchParams({ off: 'node-2', step: 'end' })
-/** The step in which the ReplicaSet controller acts. */
-const COMMAND_LINK = new URLSearchParams({ run: 'kubectl scale deployment shop --replicas=5', step: '3' })
+
+const getImagePath = (name: string): string => join(root, 'docs', 'images', name)
 
 await withBuiltPage(async (browser, baseUrl) => {
-  for (const [language, file] of [
-    ['en', 'start-en.gif'],
-    ['zh-CN', 'start-zh.gif'],
-  ] as const) {
+  for (const language of LANGUAGES) {
     const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light' })
     const saveScreenshot = (name: string) =>
       page.screenshot({
-        path: join(root, 'docs', 'images', `${name}-${language}.png`),
+        path: getImagePath(`${name}-${language}.png`),
         animations: 'disabled',
       })
     await page.goto(`${baseUrl}?lang=${language}`)
     await page.evaluate('document.fonts.ready')
-    await recordStartPageGif(page, join(root, 'docs', 'images', file))
+    await page.evaluate('window.vitrine.ready')
+    await saveStepsGif(page, getImagePath(`steps-${language}.gif`))
     await page.goto(`${baseUrl}?${ANSWER_LINK}&lang=${language}`)
     await page.evaluate('window.vitrine.ready')
+    await page.evaluate('window.vitrine.walkthrough()')
+    await page.locator('ul[aria-label][aria-busy="false"]').waitFor({ timeout: SIMULATION_TIMEOUT_MILLIS })
     await page.waitForTimeout(SETTLE_MILLIS)
     await saveScreenshot('answer')
-    await page.goto(`${baseUrl}?${COMMAND_LINK}&lang=${language}`)
-    await page.evaluate('window.vitrine.ready')
+    await page.goto(`${baseUrl}?compare=deployment-statefulset&lang=${language}`)
+    await page.evaluate('window.vitrine.comparison()')
     await page.waitForTimeout(SETTLE_MILLIS)
-    await saveScreenshot('command')
+    await saveScreenshot('comparison')
     await page.goto(`${baseUrl}?scenario=rolling-update&step=handover&lang=${language}`)
     await page.evaluate('window.vitrine.ready')
     await page.waitForTimeout(SETTLE_MILLIS)
@@ -48,7 +49,7 @@ await withBuiltPage(async (browser, baseUrl) => {
     await page.goto(`${baseUrl}?scenario=lab&application=tickets&lang=${language}`)
     await page.locator('.user-files-rehearse button').click()
     await page.locator('.report-header [aria-busy="true"]').waitFor()
-    await page.locator('.report-header [aria-busy="false"]').waitFor({ timeout: REPORT_TIMEOUT_MILLIS })
+    await page.locator('.report-header [aria-busy="false"]').waitFor({ timeout: SIMULATION_TIMEOUT_MILLIS })
     await page.mouse.move(0, 0)
     await saveScreenshot('report')
     await page.close()
