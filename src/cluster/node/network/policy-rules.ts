@@ -4,7 +4,7 @@
 import { isInCidr } from '../../../linux/network/routes.ts'
 import type { NetworkPolicy } from '../../api/groups/networking.ts'
 import type { Labels, Pod } from '../../api/objects.ts'
-import { objectKey } from '../../api/objects.ts'
+import { buildObjectKey, objectKey } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
 import type { PolicyVerdict } from '../../network/datapath/hops.ts'
 
@@ -12,11 +12,19 @@ type Rule = NonNullable<NetworkPolicy['spec']['ingress']>[number]
 type Peer = NonNullable<Rule['from']>[number]
 type Port = NonNullable<Rule['ports']>[number]
 
+/** The parts of a Pod that a policy can select. */
+interface PolicyPod {
+  readonly metadata: Pick<Pod['metadata'], 'name' | 'namespace' | 'labels'>
+  readonly spec: Pick<Pod['spec'], 'hostNetwork'> & {
+    readonly containers: readonly Pick<Pod['spec']['containers'][number], 'ports'>[]
+  }
+}
+
 /** One side of a connection. */
 export interface ConnectionEndpoint {
   readonly address: string
   /** Null if the address doesn't belong to a Pod. */
-  readonly pod: Pod | null
+  readonly pod: PolicyPod | null
   /** The labels of the Pod's namespace. */
   readonly namespaceLabels: Labels | undefined
 }
@@ -29,11 +37,10 @@ export interface Connection {
   readonly protocol: string
 }
 
-/** The parts of a CoreDNS Pod that an egress rule can select. */
-const CORE_DNS_POD = {
-  metadata: { namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
+const CORE_DNS_POD: PolicyPod = {
+  metadata: { name: 'coredns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
   spec: { containers: [{ ports: [{ name: 'dns', containerPort: 53 }] }] },
-} as unknown as Pod
+}
 
 /**
  * Stands in for CoreDNS where each node answers DNS queries itself, so that policies work as in a real cluster.
@@ -73,7 +80,8 @@ export function evaluatePolicies(
       : policy.spec.ingress?.some((rule) => matchesRule(policy, rule.from, rule.ports, from, connection)),
   )
   const allowedBy = allowingPolicy === undefined ? null : objectKey(allowingPolicy)
-  return { direction, pod: objectKey(pod), policies: selectingPolicies.map(objectKey), allowedBy }
+  const podKey = buildObjectKey(pod.metadata.namespace, pod.metadata.name)
+  return { direction, pod: podKey, policies: selectingPolicies.map(objectKey), allowedBy }
 }
 
 /** An empty list of peers or ports matches everything. */
