@@ -160,3 +160,10 @@ test('a label from a link stays text in Markdown', async () => {
   const view = await compare({ runs: [run('<b>a</b> | [x](y)'), run('B')] })
   expect(formatComparison({ title: term('T'), view }, 'en')).toContain('| \\<b\\>a\\</b\\> \\| \\[x\\](y) |')
 })
+
+test('a finished Job isn’t described by its ready Pods', async () => {
+  const job = (name: string, command: string) =>
+    run(name, kubectl(`create job report --image=busybox:1.37 -- ${command}`))
+  const view = await compare({ runs: [job('Quick', 'true'), job('Slow', 'sleep 5')], test: [wait('30s')] })
+  expect(JSON.stringify([view.rows, view.same])).not.toContain('Pods ready')
+})

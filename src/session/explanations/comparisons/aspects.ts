@@ -98,7 +98,7 @@ function readPodStatus(cluster: Snapshot, pod: Pod): string | null {
   return isBackingOff ? 'CrashLoopBackOff' : status
 }
 
-function readStatus(outcome: Outcome): Value {
+function readStatus(outcome: Outcome): Value | null {
   const { after, changes } = outcome
   const pods = [
     ...listPods(outcome, 'pods'),
@@ -117,6 +117,8 @@ function readStatus(outcome: Outcome): Value {
           `处于 ${quoteName(status)}`,
         )
   })
+  // A finished Job has a row of its own, and isn't meant to have ready Pods.
+  if (pods.length === 0 && changes.some(({ object }) => object.kind === 'Job')) return null
   if (pods.length === 0)
     return {
       text:
