@@ -244,8 +244,8 @@ describe('a backup', () => {
   })
 
   test.each([
-    ['{"vitrineBackup":{"formatVersion":2}}', 'newer'],
-    ['{"vitrineBackup":{"formatVersion":1,"records":{"vitrine.progress":{"formatVersion":2}}}}', 'newer'],
+    ['{"vitrineBackup":{"formatVersion":99}}', 'newer'],
+    ['{"vitrineBackup":{"formatVersion":1,"records":{"vitrine.progress":{"formatVersion":99}}}}', 'newer'],
     ['{"vitrineBackup":{"formatVersion":1,"records":{"vitrine.exam 1":7}}}', 'partial'],
     ['{"vitrineBackup":{"formatVers', 'invalid'],
     ['kind: Pod', 'invalid'],
@@ -259,7 +259,10 @@ test('the sessions of 0.9.0 can be deleted one by one while the database is full
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new Error('QuotaExceededError')
   })
-  onTestFinished(() => put.mockRestore())
+  onTestFinished(() => {
+    put.mockRestore()
+    useUnsavedKeys.setState({}, true)
+  })
   const listSessions = async () =>
     (await listWorkRows('en')).filter(({ key }) => key.startsWith('vitrine.session '))
   const counts: number[] = []
@@ -273,7 +276,7 @@ test('the sessions of 0.9.0 can be deleted one by one while the database is full
 test('the records of a later version are listed as such, and never overwritten', async () => {
   await clearStorage()
   history.state = { session: null }
-  const newer = '{"formatVersion":2,"theme":"sepia"}'
+  const newer = '{"formatVersion":99,"theme":"sepia"}'
   for (const key of ['vitrine.settings', 'vitrine.exam 1']) localStorage.setItem(key, newer)
   localStorage.setItem('vitrine.exam 2', '{"name":')
   changeSettings({ theme: 'dark' })
