@@ -167,3 +167,16 @@ test('a finished Job isn’t described by its ready Pods', async () => {
   const view = await compare({ runs: [job('Quick', 'true'), job('Slow', 'sleep 5')], test: [wait('30s')] })
   expect(JSON.stringify([view.rows, view.same])).not.toContain('Pods ready')
 })
+
+test('a forced deletion differs from an ordinary one for a Pod that was already Terminating', async () => {
+  const remove = (flag: string) =>
+    run(flag, kubectl(`delete pod --field-selector spec.nodeName=node-2 ${flag}`))
+  const { rows } = await compare({
+    setup: [{ type: 'off', value: 'node-2' }],
+    runs: [remove('--force'), remove('--wait=false')],
+  })
+  expect(rows.map(({ cells }) => cells.map(({ text }) => text.en))).toContainEqual([
+    'Gone',
+    '1 Pod still Terminating',
+  ])
+})

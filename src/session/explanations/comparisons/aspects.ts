@@ -131,6 +131,19 @@ function readStatus(outcome: Outcome): Value | null {
   return { text: joinClauses([...readiness, ...problems.toSorted((a, b) => (a.en < b.en ? -1 : 1))]) }
 }
 
+/** No workload counts these Pods any longer, so its changes omit them. */
+function readTerminating({ before, after }: Outcome): Value | null {
+  const pods = before.all<Pod>('Pod').filter(isTerminating)
+  const { length } = pods.filter((pod) => after.find(pod) !== undefined)
+  if (pods.length === 0) return null
+  return {
+    text:
+      length === 0
+        ? text('Gone', '已消失')
+        : joinClauses(countPods(length, 'still Terminating', '仍处于 Terminating')),
+  }
+}
+
 function readName({ changes }: Outcome): Value | null {
   const replaced = changes.filter(({ removed, added }) => removed.length > 0 && added.length > 0)
   const isKept = replaced.every(({ removed, added }) =>
@@ -223,6 +236,11 @@ const ASPECTS: readonly Aspect[] = [
     bands: 'decides',
   },
   { kind: 'pods', label: text('At the end', '最终状态'), read: readStatus, same: asSentence },
+  {
+    kind: 'objects',
+    label: text('Pods that were Terminating', '原本 Terminating 的 Pod'),
+    read: readTerminating,
+  },
   { kind: 'pods', label: text('Pod name', 'Pod 名称'), read: readName },
   { kind: 'pods', label: text('Volume claim', 'PVC'), read: readClaims },
   { kind: 'pods', label: text('The old Pod', '旧 Pod'), read: readOldPod, bands: 'decides' },
