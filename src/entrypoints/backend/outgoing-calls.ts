@@ -47,7 +47,7 @@ export function createOutgoingCalls(
       ),
     sessionAsLink: () =>
       findSecrets().isEmpty
-        ? getModule('walkthroughLinks').toLink(getActive().session, createStartCluster(getWorld()))
+        ? getModule('walkthroughLinks').toLink(getActive().session, createStartCluster(getWorld()), true)
         : null,
     hasSecrets: () => !findSecrets().isEmpty,
     redactTexts(texts) {

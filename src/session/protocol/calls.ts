@@ -391,7 +391,7 @@ export interface Calls {
   /** Creates a link that opens at the current step of the walkthrough. */
   shareWalkthrough(options?: OutgoingOptions): SharedWalkthrough
   /**
-   * The link that repeats the session's actions, for "What if…?". Null if a link can't express one of them, or if
+   * The link that repeats the session's actions at their times, for "What if…?". Null if a link can't express one of them, or if
    * they contain secrets.
    */
   sessionAsLink(): WalkthroughLink | null

@@ -51,11 +51,17 @@ const shorten = (text: string): string =>
 /** Makes an unvalidated value safe to display. */
 const toVisibleText = (text: string): string => revealHiddenCharacters(shorten(text))
 
+/** A wait that replaces an action's settling adds no work, so it doesn't count toward the limit. */
+export const countActions = (actions: readonly LinkAction[]): number =>
+  actions.filter(({ type }, index) => type !== 'wait' || (actions[index - 1]?.type ?? 'wait') === 'wait')
+    .length
+
 function findActionError(
   actions: readonly LinkAction[],
   machines: readonly string[],
 ): LocalizedText | undefined {
-  if (actions.length > LIMITS.linkActions) return linkErrors.tooManyActions(actions.length)
+  const count = countActions(actions)
+  if (count > LIMITS.linkActions) return linkErrors.tooManyActions(count)
   for (const [index, { type, value }] of actions.entries()) {
     const number = index + 1
     if (value.length > LIMITS.linkLine) return linkErrors.tooLong(number, value.length)

@@ -271,7 +271,7 @@ test('“What if…?” has no link once the actions exceed a link’s limit', a
     page,
     Array.from({ length: 10 }, (_, index) => label(index)),
   )
-  expect((await page.call('sessionAsLink'))?.actions).toHaveLength(10)
+  expect((await page.call('sessionAsLink'))?.actions.filter(({ type }) => type === 'run')).toHaveLength(10)
   await run(page, [label(10)])
   expect(await page.call('sessionAsLink')).toBeNull()
 })

@@ -2,9 +2,12 @@
 // because neither a label nor a wait can be recovered from the history.
 
 import type { StampedCommand } from '../../../session/commands/commands.ts'
+import { findCommandOutput } from '../../../session/history/command-output.ts'
+import { LIMITS } from '../../../session/input/limits.ts'
 import type { LinkAction } from '../../../session/protocol/walkthrough-link.ts'
 import type { Session } from '../../../session/session.ts'
 import { formatLinkFault } from '../../../session/share-links/link-faults.ts'
+import { seconds } from '../../../simulator/micros.ts'
 import { listLinkCommands } from './step-numbers.ts'
 
 /** The action that caused each command, after the waits that preceded it. */
@@ -34,10 +37,40 @@ function toLinkAction({ at, command }: StampedCommand, { branch }: Session): Lin
     : { type: 'fault', value: formatLinkFault(spec) }
 }
 
-/** Returns null if a link can't express one of the commands. */
-export function listLinkActions(session: Session): readonly LinkAction[] | null {
-  const actions = listLinkCommands(session).flatMap(
-    (command) => sources.get(command) ?? toLinkAction(command, session),
-  )
+/** Returns the waits that place `command` at its time. Null if the line before it was still running. */
+function listWaits(
+  session: Session,
+  command: StampedCommand,
+  previous: StampedCommand | undefined,
+): readonly LinkAction[] | null {
+  let endedAt = previous?.at ?? session.start
+  if (previous?.command.do === 'kubectl') {
+    const output = findCommandOutput(session.branch, previous)
+    output.update()
+    endedAt = output.finalEvent?.at ?? Number.POSITIVE_INFINITY
+  }
+  // A session performs a command one microsecond after its cursor.
+  const gap = command.at - 1 - endedAt
+  if (gap < 0) return null
+  // Even a wait of zero is needed after an action, because it replaces the settling.
+  const count = Math.max(previous === undefined ? 0 : 1, Math.ceil(gap / LIMITS.settleMicros))
+  return Array.from({ length: count }, (_, index) => {
+    const micros = Math.min(LIMITS.settleMicros, gap - index * LIMITS.settleMicros)
+    return { type: 'wait', value: `${(micros / seconds(1)).toFixed(6)}s` }
+  })
+}
+
+/**
+ * Returns null if a link can't express one of the commands.
+ * @param keepsTiming False to let each of the user's actions settle, which makes a shorter link.
+ */
+export function listLinkActions(session: Session, keepsTiming: boolean): readonly LinkAction[] | null {
+  const commands = listLinkCommands(session)
+  const actions = commands.flatMap((command, index) => {
+    const source = sources.get(command)
+    if (source !== undefined) return source
+    const waits = keepsTiming ? listWaits(session, command, commands[index - 1]) : []
+    return [...(waits ?? [null]), toLinkAction(command, session)]
+  })
   return actions.every((action) => action !== null) ? actions : null
 }

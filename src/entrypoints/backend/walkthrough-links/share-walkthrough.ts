@@ -6,6 +6,7 @@ import { Player } from '../../../session/playback/player.ts'
 import type { SharedWalkthrough, WalkthroughLink } from '../../../session/protocol/walkthrough-link.ts'
 import { START_SCENARIO } from '../../../session/protocol/walkthrough-link.ts'
 import type { Session } from '../../../session/session.ts'
+import { countActions } from '../../../session/share-links/link-actions.ts'
 import type { WalkthroughPosition } from '../../../session/share-links/write-link.ts'
 import { capturePosition } from '../capture-position.ts'
 import { listLinkActions } from './link-sources.ts'
@@ -36,11 +37,11 @@ function describeWalkthrough(player: Player, elapsed: number): string {
   return JSON.stringify([podLines.toSorted(), steps])
 }
 
-/** Returns null unless a link can express all actions of the session. Their timing may differ in the link. */
-export function toLink(session: Session, start: StartCluster): WalkthroughLink | null {
+/** Returns null unless a link can express all actions of the session and, with `keepsTiming`, their times. */
+export function toLink(session: Session, start: StartCluster, keepsTiming = false): WalkthroughLink | null {
   const { scenario, seed } = session
-  const actions = scenario.name === START_SCENARIO ? listLinkActions(session) : null
-  if (actions === null || actions.length > LIMITS.linkActions) return null
+  const actions = scenario.name === START_SCENARIO ? listLinkActions(session, keepsTiming) : null
+  if (actions === null || countActions(actions) > LIMITS.linkActions) return null
   const { profile } = scenario.topology
   return {
     actions,

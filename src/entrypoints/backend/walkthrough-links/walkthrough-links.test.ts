@@ -219,6 +219,29 @@ describe('copying a link', () => {
     expect(await (await openLink(shared.link)).page.read()).toMatchObject({ heading, rows })
   })
 
+  test.each([
+    ['a second switch at once', [off('node-1'), off('node-2')], 0],
+    ['a command in the middle of a rollout', [ROLLOUT, run('kubectl rollout pause deployment/shop')], 2],
+    [
+      'commands after their answers',
+      [SCALE, run('kubectl get pods'), run('kubectl delete pod -l app=shop')],
+      9,
+    ],
+  ])('“What if…?” repeats %s at the same time', async (_name, actions, presses) => {
+    const page = await openStartPage(2_500)
+    for (const [index, { type, value }] of actions.entries()) {
+      if (index > 0) await page.pressNext(presses)
+      if (type === 'run') await page.call('kubectl', { line: value, follow: true })
+      else await page.call('fault', { fault: 'host-down', target: value })
+    }
+    const linked = await openLink((await page.call('sessionAsLink'))!)
+    const readHistory = ({ backend: { session } }: Page) => {
+      session.goTo(session.actions.at(-1)!.at + 5_000_000)
+      return [session.actions.map(({ at }) => at), session.branch.recording.digestAt(session.length)]
+    }
+    expect(readHistory(linked.page)).toEqual(readHistory(page))
+  })
+
   test('a link’s labels and waits are copied as they were written', async () => {
     const actions: readonly LinkAction[] = [
       { type: 'fault', value: 'container-crash:app=shop:exitCode=3' },

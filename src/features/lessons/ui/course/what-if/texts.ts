@@ -11,7 +11,7 @@ const en = {
   oneLine: 'Enter one line. Join several commands with a semicolon.',
   compare: 'Compare',
   unavailable:
-    'A link can’t repeat these actions, because there are too many, or they use a file, a secret or a repair. Reset the cluster, and ask again.',
+    'A link can’t repeat these actions, for example because they overlap, or use a file or a secret. Reset the cluster, and ask again.',
 }
 
 const zhCN: Texts<typeof en> = {
@@ -22,7 +22,7 @@ const zhCN: Texts<typeof en> = {
   placeholder: 'kubectl 命令',
   oneLine: '请只输入一行，多条命令可以用分号连接。',
   compare: '对比',
-  unavailable: '这些操作数量过多，或涉及文件、机密或故障修复，无法用链接重现。请重置集群后再试。',
+  unavailable: '这些操作无法用链接重现，例如它们相互重叠，或涉及文件、机密。请重置集群后再试。',
 }
 
 export const whatIfTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }
