@@ -66,7 +66,7 @@ function listWaits(
  */
 export function listLinkActions(session: Session, keepsTiming: boolean): readonly LinkAction[] | null {
   const commands = listLinkCommands(session)
-  const actions = commands.flatMap((command, index) => {
+  const actions = commands.flatMap((command, index): readonly (LinkAction | null)[] => {
     const source = sources.get(command)
     if (source !== undefined) return source
     const waits = keepsTiming ? listWaits(session, command, commands[index - 1]) : []
