@@ -134,7 +134,7 @@ export const describeEviction = (node: string, count: number): Description => ({
 export const describeReplacement = (count: number): Description => ({
   title: text('Replacement Pod starts', '启动新的 Pod'),
   heading: text(
-    `${count === 1 ? 'A replacement is' : 'Replacements are'} created like any other Pod`,
+    `${count === 1 ? 'A replacement is' : 'Replacements are'} created as usual`,
     '新 Pod 按常规流程创建',
   ),
   detail: text(
