@@ -43,3 +43,11 @@ test('?file= refuses a GBK file by name', async ({ open, page }) => {
   const vitrine = await open({ query: { file: 'gbk.yaml' } })
   await expect(vitrine.notices).toContainText('gbk.yaml isn’t valid UTF-8')
 })
+
+test('?file= opens a lesson at its step', async ({ open, page }) => {
+  await page.route('**/mine.yaml', (route) =>
+    route.fulfill({ path: 'src/features/lessons/scenarios/rolling-update.yaml', contentType: 'text/yaml' }),
+  )
+  const { column } = await open({ query: { file: 'mine.yaml', step: 'handover' } })
+  await expect(column.getByRole('heading', { name: 'Then an old Pod is terminated' })).toBeVisible()
+})

@@ -412,7 +412,7 @@ async function attach(): Promise<void> {
 }
 
 /** Opens a file that is served with the page. On failure, shows the error and opens the Lab. */
-async function openServedFile(path: string): Promise<void> {
+async function openServedFile(path: string, position: OpenOptions['position']): Promise<void> {
   const { app } = await loadTexts(useSettings.getState().language)
   try {
     const [file, { openFile }] = await Promise.all([
@@ -420,6 +420,8 @@ async function openServedFile(path: string): Promise<void> {
       import('../../ui/page/frame/open-file.ts'),
     ])
     await openFile(path, file)
+    if (position !== undefined)
+      await call('seek', position).catch((error: unknown) => notify(quoteError(error)))
   } catch (error) {
     notify(app.openFailed(quoteError(error)))
     await call('open', { scenario: 'lab' })
@@ -432,7 +434,7 @@ async function openRoute(route: ClusterRoute): Promise<void> {
   if (mayRestore() && (await restoreSession())) return
   switch (route.page) {
     case 'file':
-      return openServedFile(route.path)
+      return openServedFile(route.path, route.position)
     case 'draft':
       return (await import('../../features/authoring/ui/editing.ts')).resumeDraft(route.id)
     case 'application':

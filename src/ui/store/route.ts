@@ -31,7 +31,7 @@ export type ClusterRoute =
   /** The session in `options.shared`. The other options apply only if it can't be opened. */
   | { readonly page: 'session'; readonly options: OpenOptions }
   /** A scenario or history file. `path` is relative to the page. */
-  | { readonly page: 'file'; readonly path: string }
+  | { readonly page: 'file'; readonly path: string; readonly position?: OpenOptions['position'] }
   /** A lesson draft in this browser. */
   | { readonly page: 'draft'; readonly id: string }
   /** An example application, or `new` for the screen that accepts the user's files. */

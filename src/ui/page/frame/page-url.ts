@@ -156,7 +156,7 @@ function chooseClusterRoute(params: Params): ClusterRoute {
   const { file, draft, incident, exercise, exercises, application } = params
   const options = toOpenOptions(params)
   if (params.attached) return { page: 'attached' }
-  if (file !== null) return { page: 'file', path: file }
+  if (file !== null) return { page: 'file', path: file, position: options.position }
   if (draft !== null) return { page: 'draft', id: draft }
   if (incident !== null) return { page: 'incident', number: incident, level: params.level ?? 1, options }
   if (exercise !== null) return { page: 'exercise', exercise, exercises, options }
