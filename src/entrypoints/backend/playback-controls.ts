@@ -132,8 +132,9 @@ export class PlaybackControls {
       // A node's story shares its time with the walkthroughs of the other switches.
       const { nextSwitchAt = Number.POSITIVE_INFINITY, index } = playhead
       const { originAt, startedAt } = playhead.view()
-      if (direction === -1 && index === 0 && originAt < startedAt) session.goTo(startedAt - 1)
-      else playhead.step(direction)
+      if (direction === 1) playhead.stepPastCursor()
+      else if (index === 0 && originAt < startedAt) session.goTo(startedAt - 1)
+      else playhead.step(-1)
       session.goTo(Math.min(session.cursor, nextSwitchAt))
     }
     player.onCursorMoved()

@@ -145,7 +145,10 @@ test.each(sampleRows(interruptions, 22))(
 
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1)
 
-test.each(sampleRows(seeds, 60))('the shop recovers from random switching with seed %i', (seed) => {
+// With seed 34, a node's story goes on behind the control plane's. With 38, a node fails again while it boots.
+const testedSeeds = [...new Set([...sampleRows(seeds, 60), 34, 38])]
+
+test.each(testedSeeds)('the shop recovers from random switching with seed %i', (seed) => {
   const random = createSeededRandom(seed)
   const pick = <Option>(options: readonly Option[]): Option => options[Math.floor(random() * options.length)]!
   // With fewer machines to choose from, the same one is often switched back on.

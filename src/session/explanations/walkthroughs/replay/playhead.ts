@@ -243,6 +243,15 @@ export class Playhead {
     this.show(this.isOver && direction === 1 ? ANSWER_INDEX : Math.max(0, this.index + direction))
   }
 
+  /** Like a step forward, but skips the stops that passed while another walkthrough had the focus. */
+  stepPastCursor(): void {
+    const { session } = this
+    const { cursor } = session
+    do this.step(1)
+    while (session.cursor < cursor && !this.isOver)
+    if (session.cursor < cursor) session.goTo(cursor + 1)
+  }
+
   /** Returns false if the position is outside this walkthrough. */
   seek(position: Position): boolean {
     if ('end' in position) {
