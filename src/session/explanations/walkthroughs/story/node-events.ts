@@ -176,7 +176,10 @@ function listKubeletStart({ branch, origin, until }: Analysis, { host }: NodeSwi
 /** True if a Service that gets requests still sends some to a Pod on the node. */
 function isStillRouted({ branch, origin }: Analysis, node: string): boolean {
   const length = branch.lengthAt(origin.at)
-  const pods = listNodePods(branch, length, node).map(({ namespace, name }) => `${namespace}/${name}`)
+  // A node that was still booting may have just reported its Pods as not ready.
+  const pods = listNodePods(branch, branch.lengthAt(origin.at - 1), node)
+    .filter(({ sandbox }) => sandbox === 'networked')
+    .map(({ namespace, name }) => `${namespace}/${name}`)
   const { services } = branch.projections.serviceRequests.at(length)
   return Object.values(branch.projections.services.at(length).rules)
     .flatMap((rules) => Object.entries(rules))
