@@ -34,10 +34,9 @@ const keepsRunning = ({ before, after }: Comparison, pod: Pod): boolean =>
   countRestarts(after, pod) === countRestarts(before, pod)
 
 /** True if the template that the workload had before the subject was running in ready Pods. */
-function hadWorkingTemplate({ previous, kept, removed, wasWorking }: WorkloadChange): boolean {
+function hadWorkingTemplate({ previous, oldCount, wasWorking }: WorkloadChange): boolean {
   // Any Pod that wasn't working may be one of those with that template.
-  const broken = kept.length + removed.length - wasWorking
-  return previous !== undefined && countUpdatedPods(previous) > Math.max(0, broken)
+  return previous !== undefined && countUpdatedPods(previous) > oldCount - wasWorking
 }
 
 const explainRestart: WorkloadRule = ({ restarted, kept }, { before }) => {

@@ -30,6 +30,8 @@ export interface WorkloadChange {
   /** The ready Pods that are really running. */
   readonly working: number
   readonly wasWorking: number
+  /** All of its Pods before the subject, including those that other work has removed. */
+  readonly oldCount: number
   readonly desired: number
   /** True if `desired` has changed, and not only because of other work. */
   readonly isScaled: boolean
@@ -117,6 +119,7 @@ function compareWorkload(
     ready: pods.filter(isReady).length,
     working: countWorking(after, pods),
     wasWorking: countWorking(before, oldPods),
+    oldCount: oldPods.length,
     desired,
     isScaled:
       previous !== undefined && getDesiredReplicas(previous) !== desired && scaled.has(object.metadata.uid),
