@@ -144,3 +144,12 @@ test.each<[string, readonly string[], (facts: Facts) => Claim]>([
   const evidence = runLines(lines)
   expectRejection(evidence, { claims: [...evidence.walkthrough.answer.claims, plant(gatherFacts(evidence))] })
 })
+
+test('deleting a mirror Pod is explained as such', () => {
+  const branch = bootBranch({ controlPlanes: 1, etcd: 1, nodes: 1, docker: false, kubeadm: true })
+  typeLine(branch, 'kubectl delete pod -n kube-system -l component=kube-scheduler')
+  advance(branch, 60)
+  const evidence = collectEvidence(branch, 0).at(-1)!
+  expect(evidence.walkthrough.answer.claims.map(({ kind }) => kind)).toContain('mirror-recreated')
+  expect(findFalseClaims(evidence)).toEqual([])
+})

@@ -6,6 +6,7 @@ import { listContainerStatuses } from '../../../projections/pod-references.ts'
 import { isActuallyRunning } from '../../diagnosis/causes/pods.ts'
 import { conditionOf, controllerOf, isPodTerminal, isReady, isTerminating } from '../../diagnosis/cluster.ts'
 import { getContainerRole } from '../../diagnosis/subject-phrase.ts'
+import { isUserDeletion } from '../commands/effects.ts'
 import { findCondition, hasCondition, specOf, statusOf } from '../commands/objects.ts'
 import type { Claim, Statement } from './claim.ts'
 import type { Comparison } from './comparison.ts'
@@ -153,7 +154,11 @@ export const describeBarePod: Rule = ({ object: workload, previous, working, was
   if (workload.kind !== 'Pod') return null
   const object = workload as KubeObject as Pod
   const isNew = previous?.metadata.uid !== object.metadata.uid
-  if (isMirror(object) && isNew && previous !== undefined) return [{ kind: 'mirror-recreated', object }]
+  // A static Pod whose manifest has changed gets a new mirror Pod too, but also new containers.
+  const isDeletedByUser = comparison.effects.some(
+    (effect) => isUserDeletion(effect) && effect.round.object.metadata.uid === previous?.metadata.uid,
+  )
+  if (isMirror(object) && isNew && isDeletedByUser) return [{ kind: 'mirror-recreated', object }]
   if (isPodTerminal(object))
     return [
       { kind: 'pod-ended', object, hasSucceeded: object.status.phase === 'Succeeded' },

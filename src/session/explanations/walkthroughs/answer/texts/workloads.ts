@@ -225,10 +225,10 @@ export const WORKLOAD_WORDINGS = {
   'replacement-loop': ({ object, lost }: About<{ lost: readonly Named[] }>) =>
     state(
       `${nameOf(object)} keeps losing its new Pods`,
-      `${nameOf(object)} 新建的 Pod 不断被删除`,
+      `${nameOf(object)} 新建的 Pod 接连终止`,
       text(
-        `${lost.length} replacements have been deleted in turn.`,
-        `已有 ${lost.length} 个替换的 Pod 相继被删除。`,
+        `${lost.length} replacements have failed or been deleted in turn.`,
+        `已有 ${lost.length} 个替换的 Pod 相继失败或被删除。`,
       ),
     ),
   'old-pods': (claim: AboutAll<{ state: keyof typeof OLD_POD_STATES }>) => {
