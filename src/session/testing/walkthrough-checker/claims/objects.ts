@@ -51,9 +51,14 @@ export const OBJECT_CHECKS: Checks<keyof typeof OBJECT_WORDINGS> = {
         (event) => event.process.startsWith(kind) && read(event, 'leader') === false,
       ),
     ),
-  'running-again': ({ target }, facts) =>
-    listMachineEvents(facts).some(
-      (event) => read(event, 'step') === 'up' && `${read(event, 'target')}/`.startsWith(`${target}/`),
+  // A repair starts its target in the same microsecond.
+  'running-again': ({ target }, { trace, before, at }) =>
+    trace.machineEvents.some(
+      (event) =>
+        event.at >= before.at &&
+        event.at <= at &&
+        read(event, 'step') === 'up' &&
+        `${read(event, 'target')}/`.startsWith(`${target}/`),
     ),
   'namespaces-gone': ({ objects }, { after }) =>
     objects.every((namespace) =>

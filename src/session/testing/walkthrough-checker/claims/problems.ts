@@ -44,7 +44,8 @@ const POD_STATES: Partial<Record<ProblemKind, (pod: KubeObject, moment: Moment, 
   'pod-fits-nowhere': (pod) => readCondition(pod, 'PodScheduled') === 'False',
   'pod-not-scheduled': (pod) => read(pod, 'spec.nodeName') === undefined,
   'pod-not-ready': (pod) => readCondition(pod, 'Ready') !== 'True',
-  'pod-cannot-start': (pod) => readCondition(pod, 'Ready') !== 'True',
+  // The status stays Ready until the kubelet can report that the containers have exited.
+  'pod-cannot-start': (pod, moment) => readCondition(pod, 'Ready') !== 'True' || !moment.isRunning(pod),
   'pod-crashes': hasExited,
   'pod-killed': hasExited,
 }
@@ -195,8 +196,15 @@ export const LATER_CHECKS: Checks<keyof typeof LATER_WORDINGS> = {
               pod.metadata.labels?.['controller-revision-hash'] !== read(set, 'status.updateRevision'),
           ),
     ),
-  passing: (_, { trace, at }) =>
-    trace.serviceRequests.filter((request) => request.at <= at + OUTLOOK_MICROS).at(-1)?.isServed !== false,
+  // A Service that failed before the subject has a problem of its own.
+  passing: (_, { trace, before, at }) => {
+    const isServedAt = (service: unknown, time: number): boolean =>
+      trace.serviceRequests.findLast((request) => request.service === service && request.at <= time)
+        ?.isServed !== false
+    return [...new Set(trace.serviceRequests.map(({ service }) => service))].every(
+      (service) => isServedAt(service, at + OUTLOOK_MICROS) || !isServedAt(service, before.at),
+    )
+  },
   'taken-over': ({ seq, line }, { trace, evidence }) =>
     seq > evidence.command.seq &&
     (line === null || trace.requests.has(seq) || trace.commands.some((command) => command.seq === seq)),

@@ -4,7 +4,7 @@ import type { Claim } from '../../../explanations/walkthroughs/answer/claim.ts'
 import type { UNCHANGED_WORDINGS } from '../../../explanations/walkthroughs/answer/texts/unchanged.ts'
 import type { Named } from '../../../explanations/walkthroughs/answer/texts/wording.ts'
 import type { Facts } from '../moment.ts'
-import { isDeleted, isLive } from '../moment.ts'
+import { isDeleted, isLive, Moment } from '../moment.ts'
 import { read, readCondition, readList } from '../raw-trace.ts'
 import type { Checks } from './check.ts'
 import { differs, hasContainerWith, listOwn, mentions, readLatest } from './check.ts'
@@ -97,8 +97,12 @@ export const UNCHANGED_CHECKS: Checks<keyof typeof UNCHANGED_WORDINGS> = {
       before.objects.filter((old) => old.kind === 'Pod' && before.isReady(old) && !after.isReady(old))
         .length &&
     [...trace.requests.values()].every(
-      ({ subresource, name, changes }) =>
-        subresource !== 'eviction' || name !== pod.metadata.name || changes.length === 0,
+      ({ subresource, name, changes, event }) =>
+        subresource !== 'eviction' ||
+        name !== pod.metadata.name ||
+        changes.length === 0 ||
+        // A drain may evict the Pod after something else has stopped it.
+        !new Moment(trace, event.at).isReady(pod),
     ),
   'no-rollout': ({ object }, facts) =>
     !hasNewTemplate(facts, object) &&

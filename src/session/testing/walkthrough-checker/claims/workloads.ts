@@ -124,7 +124,7 @@ export const WORKLOAD_CHECKS: Checks<keyof typeof WORKLOAD_WORDINGS> = {
           ),
     ),
   'replacement-loop': ({ lost }, facts) =>
-    lost.every((pod) => listOwn(facts, pod)[0]?.before === null && isDeleted(facts.after.get(pod))),
+    lost.every((pod) => listOwn(facts, pod)[0]?.before === null && !isLive(facts.after.get(pod))),
   'old-pods': ({ objects, state }, { after, trace }) =>
     objects.every((object) => {
       const pod = after.get(object)
