@@ -2,9 +2,12 @@
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import type { PracticeRoute } from '../../../../ui/store/route.ts'
-import { findIncident } from '../incident/find-incident.ts'
 import { findExercise } from './folders/index.ts'
 
 /** Resolves to null if the exercise doesn't exist. */
-export const loadExerciseFiles = (route: PracticeRoute): Promise<FolderFiles | null> =>
-  route.page === 'exercise' ? findExercise(route) : findIncident(route.number, route.level)
+export async function loadExerciseFiles(route: PracticeRoute): Promise<FolderFiles | null> {
+  if (route.page === 'exercise') return findExercise(route)
+  // A browser has only six connections, so one more early request would delay an exercise's largest download.
+  const { findIncident } = await import('../incident/find-incident.ts')
+  return findIncident(route.number, route.level)
+}
