@@ -7,7 +7,7 @@ import { findExercise } from './folders/index.ts'
 /** Resolves to null if the exercise doesn't exist. */
 export async function loadExerciseFiles(route: PracticeRoute): Promise<FolderFiles | null> {
   if (route.page === 'exercise') return findExercise(route)
-  // A browser has only six connections, so one more early request would delay an exercise's largest download.
+  // Over HTTP/1.1, a browser has six connections, so another early request would delay an exercise's largest file.
   const { findIncident } = await import('../incident/find-incident.ts')
   return findIncident(route.number, route.level)
 }
