@@ -130,7 +130,7 @@ const explainBudget: WorkloadRule = ({ object: workload, removed }, comparison) 
 }
 
 const explainReplicas: WorkloadRule = (
-  { object, previous, current, removed, added, kept, desired, isScaled, hasOtherLosses },
+  { object, previous, current, removed, added, kept, desired, isScaled, oldCount },
   comparison,
 ) => {
   const { effects } = comparison
@@ -139,6 +139,7 @@ const explainReplicas: WorkloadRule = (
   if (effects.some(({ type }) => type === 'template')) return null
   if (getDesiredReplicas(previous) !== desired) {
     const areOthersRunning = kept.length > 0 && kept.every((pod) => keepsRunning(comparison, pod))
+    const hasOtherLosses = kept.length + removed.length < oldCount
     return isScaled && areOthersRunning && !hasOtherLosses ? { kind: 'no-rollout', object } : null
   }
   const isDeletedByUser = effects.some(

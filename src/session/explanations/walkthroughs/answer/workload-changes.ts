@@ -35,8 +35,6 @@ export interface WorkloadChange {
   readonly desired: number
   /** True if `desired` has changed, and not only because of other work. */
   readonly isScaled: boolean
-  /** True if other work has ended one of the Pods that it had. */
-  readonly hasOtherLosses: boolean
 }
 
 export const countRestarts = ({ view }: Snapshot, { metadata }: Pod): number =>
@@ -123,7 +121,6 @@ function compareWorkload(
     desired,
     isScaled:
       previous !== undefined && getDesiredReplicas(previous) !== desired && scaled.has(object.metadata.uid),
-    hasOtherLosses: kept.length + removed.length < oldPods.length,
   }
 }
 
