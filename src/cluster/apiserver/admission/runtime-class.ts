@@ -3,6 +3,7 @@
 
 import { semanticEqual, shallowMerge } from '../../../simulator/json.ts'
 import type { Pod } from '../../api/objects.ts'
+import { equalAs } from '../../api/schema/typed-equality.ts'
 import type { RuntimeClass } from '../kinds/runtime-class/definition.ts'
 import type { AdmissionPlugin, AdmissionRequest, AdmissionVerdict, LookupResult } from './shared/plugin.ts'
 import { admissionForbidden, allowMutated, allowUnchanged, denied, isPodRequest } from './shared/plugin.ts'
@@ -42,7 +43,7 @@ function admitByRuntimeClass(request: AdmissionRequest, lookup: LookupResult): A
   const overhead = podRuntimeClass?.overhead?.podFixed
   if (overhead === undefined && spec.overhead !== undefined)
     return deny(UNEXPECTED_OVERHEAD_MESSAGE, 'overhead')
-  if (spec.overhead !== undefined && !semanticEqual(spec.overhead, overhead))
+  if (spec.overhead !== undefined && !equalAs('PodSpec', { overhead: spec.overhead }, { overhead }))
     return deny(OVERHEAD_MISMATCH_MESSAGE, 'overhead')
   const { nodeSelector = {}, tolerations = [] } = podRuntimeClass?.scheduling ?? {}
   for (const [key, value] of Object.entries(nodeSelector)) {

@@ -4,6 +4,7 @@
 import type { Job, JobSpec } from '../../api/groups/batch.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid } from '../../api/schema/field-errors.ts'
+import { equalAs } from '../../api/schema/typed-equality.ts'
 import { SPEC } from '../strategy/kind-definition.ts'
 import { validateImmutableField } from '../strategy/object-meta.ts'
 
@@ -21,7 +22,8 @@ export function validateJobSpecUpdate({ spec }: Job, old: Job): FieldError[] {
   const template = hasMutableSchedulingDirectives(old)
     ? withSchedulingDirectives(spec, old.spec)
     : old.spec.template
-  addErrors(errors, validateImmutableField(spec.template, template, SPEC.child('template')))
+  if (!equalAs('PodTemplateSpec', spec.template, template))
+    addErrors(errors, validateImmutableField(spec.template, template, SPEC.child('template')))
   for (const field of IMMUTABLE_FIELDS)
     addErrors(errors, validateImmutableField(spec[field], old.spec[field], SPEC.child(field)))
   return errors

@@ -7,6 +7,7 @@ import type { Container, ContainerStatus, Pod, PodSpec, Toleration } from '../..
 import { shouldRestartContainer } from '../../api/restart-policy.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
+import { equalAs } from '../../api/schema/typed-equality.ts'
 import { validateEach } from '../strategy/field-validators.ts'
 import { SPEC, STATUS } from '../strategy/kind-definition.ts'
 import { isBlank } from '../strategy/object-meta.ts'
@@ -34,7 +35,7 @@ export function validatePodSpecUpdate(pod: Pod, old: Pod): FieldError[] {
   addErrors(errors, validateDeadlineUpdate(spec, oldSpec), validateTolerationsUpdate(spec, oldSpec))
   addErrors(errors, validateGatesUpdate(spec, oldSpec))
   const revertedSpec = revertUpdatableFields(spec, oldSpec)
-  if (!semanticEqual(revertedSpec, oldSpec)) {
+  if (!equalAs('PodSpec', revertedSpec, oldSpec)) {
     const detail = `pod updates may not change fields other than ${UPDATABLE_FIELDS}\n${formatSpecDiff(revertedSpec, oldSpec)}`
     errors.push(forbidden(SPEC, detail))
   }
@@ -164,7 +165,7 @@ function formatSpecDiff(spec: PodSpec, old: PodSpec): string {
   const before: Readonly<Record<string, unknown>> = { ...old }
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()
   const lines = keys
-    .filter((key) => !semanticEqual(before[key], after[key]))
+    .filter((key) => !equalAs('PodSpec', { [key]: before[key] }, { [key]: after[key] }))
     .flatMap((key) => [...formatDiffLine('-', key, before[key]), ...formatDiffLine('+', key, after[key])])
   return ['  core.PodSpec{', '  \t... // identical fields', ...lines, '  }'].join('\n')
 }

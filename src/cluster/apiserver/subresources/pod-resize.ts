@@ -1,9 +1,11 @@
 // Serves pods/<name>/resize, which changes a running Pod's CPU and memory in place. Models podResizeStrategy
 // of registry/core/pod and ValidatePodResize, without Pod-level resources.
+
 import { getOwn, semanticEqual, shallowMerge } from '../../../simulator/json.ts'
 import type { Container, KubeObject, Pod, PodSpec, ResourceRequirements } from '../../api/objects.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, forbidden, invalid } from '../../api/schema/field-errors.ts'
+import { equalAs } from '../../api/schema/typed-equality.ts'
 import { isMirrorPod } from '../../api/static-pods.ts'
 import { invalidObject } from '../../api/status.ts'
 import { computeQosClass, validateSpecForPod } from '../pod-spec/index.ts'
@@ -116,11 +118,17 @@ function findForbiddenChange(
 ): string | null {
   const isInit = listName === 'initContainers'
   if (isInit && old.restartPolicy !== 'Always')
-    return semanticEqual(updated, old) ? null : 'resources for non-sidecar init containers are immutable'
+    return equalAs('Container', updated, old)
+      ? null
+      : 'resources for non-sidecar init containers are immutable'
   const isRestUnchanged =
     semanticEqual(updated.resizePolicy, old.resizePolicy) &&
     REQUIREMENT_FIELDS.every((field) =>
-      semanticEqual(omitCpuAndMemory(updated.resources?.[field]), omitCpuAndMemory(old.resources?.[field])),
+      equalAs(
+        'ResourceRequirements',
+        { [field]: omitCpuAndMemory(updated.resources?.[field]) },
+        { [field]: omitCpuAndMemory(old.resources?.[field]) },
+      ),
     )
   return isRestUnchanged
     ? null

@@ -1,8 +1,10 @@
 // Computes `pod-template-hash` as upstream does: FNV-1a, encoded in the alphabet of generated names. Upstream
 // hashes Go's dump of the struct, so a real cluster produces a different value for the same template.
+
 import { deepEqual } from '../../../simulator/json.ts'
 import { safeEncode } from '../../api/names.ts'
 import type { Labels, PodTemplateSpec } from '../../api/objects.ts'
+import { equalAs } from '../../api/schema/typed-equality.ts'
 
 export const HASH_LABEL = 'pod-template-hash'
 
@@ -34,7 +36,7 @@ function hashText(text: string, hash: number): number {
 }
 
 export function equalIgnoringHash(a: PodTemplateSpec, b: PodTemplateSpec): boolean {
-  if (!deepEqual(a.spec, b.spec)) return false
+  if (!equalAs('PodSpec', a.spec, b.spec, deepEqual)) return false
   const { labels: labelsA, ...restA } = a.metadata ?? {}
   const { labels: labelsB, ...restB } = b.metadata ?? {}
   return deepEqual(restA, restB) && deepEqual(withoutHash(labelsA), withoutHash(labelsB))

@@ -3,6 +3,7 @@
 
 import type { LabelSelector } from '../../../cluster/api/objects.ts'
 import { REPLICA_SETS } from '../../../cluster/api/resources.ts'
+import { equalAs } from '../../../cluster/api/schema/typed-equality.ts'
 import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
 import type { ApiResult } from '../../../cluster/client/index.ts'
 import { api } from '../../../cluster/client/index.ts'
@@ -48,4 +49,9 @@ export function getTemplateWithoutHash(replicaSet: JsonObject): JsonObject {
 }
 
 export const matchesDeploymentTemplate = (replicaSet: JsonObject, deployment: JsonObject): boolean =>
-  deepEqual(getTemplateWithoutHash(replicaSet), getMap(deployment, 'spec', 'template'))
+  equalAs(
+    'PodTemplateSpec',
+    getTemplateWithoutHash(replicaSet),
+    getMap(deployment, 'spec', 'template'),
+    deepEqual,
+  )

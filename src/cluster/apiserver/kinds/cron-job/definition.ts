@@ -1,8 +1,9 @@
 // CronJob. Models kubernetes/pkg/registry/batch/cronjob and its printer.
 
-import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import { shallowMerge } from '../../../../simulator/json.ts'
 import type { CronJobSpec } from '../../../api/groups/batch.ts'
 import { CRON_JOBS } from '../../../api/groups/batch.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { defaultJobTemplate } from '../../job-spec/index.ts'
 import { nameWarnings, templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
@@ -41,7 +42,7 @@ export const cronJobKind = defineKind(CRON_JOBS, {
   applyDefaults: (cronJob) => withField(cronJob, 'spec', defaultSpec(cronJob.spec ?? {})),
   prepareForCreate: (cronJob) => ({ ...withMeta(cronJob, { generation: 1 }), status: {} }),
   prepareForUpdate: (cronJob, old) => {
-    const changed = !semanticEqual(cronJob.spec, old.spec)
+    const changed = !hasSameSpec(cronJob, old)
     return { ...bumpGeneration(cronJob, old, changed), status: old.status }
   },
   prepareForStatusUpdate: (cronJob, old) =>

@@ -1,8 +1,9 @@
 // DaemonSet. Models kubernetes/pkg/registry/apps/daemonset.
 
-import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import { shallowMerge } from '../../../../simulator/json.ts'
 import type { DaemonSet, DaemonSetSpec, DaemonSetStatus } from '../../../api/groups/apps.ts'
 import { DAEMON_SETS, TEMPLATE_GENERATION } from '../../../api/groups/apps.ts'
+import { equalAs, hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
@@ -61,10 +62,10 @@ export const daemonSetKind = defineKind(DAEMON_SETS, {
   prepareForCreate: (daemonSet) => ({ ...withGeneration(daemonSet, 1, 1), status: EMPTY_STATUS }),
   prepareForUpdate: (daemonSet, old) => {
     const oldTemplateGeneration = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 0)
-    const templateGeneration = semanticEqual(daemonSet.spec.template, old.spec.template)
+    const templateGeneration = equalAs('PodTemplateSpec', daemonSet.spec.template, old.spec.template)
       ? oldTemplateGeneration
       : oldTemplateGeneration + 1
-    const changed = !semanticEqual(daemonSet.spec, old.spec)
+    const changed = !hasSameSpec(daemonSet, old)
     const { generation = 0 } = bumpGeneration(daemonSet, old, changed).metadata
     return { ...withGeneration(daemonSet, generation, templateGeneration), status: old.status }
   },

@@ -4,6 +4,7 @@ import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import type { Deployment, DeploymentSpec } from '../../../api/objects.ts'
 import { DEPLOYMENTS } from '../../../api/resources.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { workloadWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
@@ -48,7 +49,7 @@ export const deploymentKind = defineKind(DEPLOYMENTS, {
   // change cause.
   prepareForUpdate: (deployment, old) => {
     const changed =
-      !semanticEqual(deployment.spec, old.spec) ||
+      !hasSameSpec(deployment, old) ||
       !semanticEqual(deployment.metadata.annotations, old.metadata.annotations)
     return shallowMerge(bumpGeneration(deployment, old, changed), { status: old.status })
   },

@@ -1,11 +1,12 @@
 // Job. Models kubernetes/pkg/registry/batch/job and its printer.
 
 import { parseTime } from '../../../../linux/encodings/time.ts'
-import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import { shallowMerge } from '../../../../simulator/json.ts'
 import { isConditionTrue } from '../../../api/conditions.ts'
 import { formatAge } from '../../../api/formats/duration.ts'
 import type { Job } from '../../../api/groups/batch.ts'
 import { JOBS } from '../../../api/groups/batch.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { defaultJobSpec, generateSelector } from '../../job-spec/index.ts'
 import { workloadWarnings } from '../../pod-spec/warnings.ts'
 import { withField } from '../../strategy/defaulting.ts'
@@ -43,7 +44,7 @@ export const jobKind = defineKind(JOBS, {
   applyDefaults: (job) => withField(job, 'spec', defaultJobSpec(job.spec ?? {})),
   prepareForCreate: (job) => ({ ...withMeta(generateSelector(job), { generation: 1 }), status: {} }),
   prepareForUpdate: (job, old) => {
-    const changed = !semanticEqual(job.spec, old.spec)
+    const changed = !hasSameSpec(job, old)
     return { ...bumpGeneration(job, old, changed), status: old.status }
   },
   prepareForStatusUpdate: (job, old) => shallowMerge(job, { spec: old.spec, status: job.status ?? {} }),

@@ -1,9 +1,9 @@
 // Validates PersistentVolumeClaims. Models kubernetes/pkg/apis/core/validation.
 
-import { semanticEqual } from '../../../../simulator/json.ts'
 import { compareQuantities, mustParseQuantity } from '../../../api/formats/quantity.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { forbidden } from '../../../api/schema/field-errors.ts'
+import { equalAs } from '../../../api/schema/typed-equality.ts'
 import type { ClaimSpec, PersistentVolumeClaim } from '../../../api/volumes/objects.ts'
 import { validateClaimSpec } from '../../pod-spec/claim-spec.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
@@ -38,13 +38,12 @@ function validateClaimUpdate({ spec }: PersistentVolumeClaim, old: PersistentVol
   const isBound = old.status.phase === 'Bound'
   const sizeChange = compareSizes(sizeOf(spec), sizeOf(old.spec))
   const maskMutableFields = (claimSpec: ClaimSpec): ClaimSpec => ({
-    // An unchanged size may be written in another unit.
-    ...(isBound || sizeChange === 0 ? maskSize(claimSpec) : claimSpec),
+    ...(isBound ? maskSize(claimSpec) : claimSpec),
     ...((old.spec.volumeName ?? '') === '' ? { volumeName: '' } : {}),
     ...(old.spec.storageClassName === undefined ? { storageClassName: '' } : {}),
     ...(isBound ? { volumeAttributesClassName: '' } : {}),
   })
-  const errors = semanticEqual(maskMutableFields(spec), maskMutableFields(old.spec))
+  const errors = equalAs('PersistentVolumeClaimSpec', maskMutableFields(spec), maskMutableFields(old.spec))
     ? []
     : [forbidden(SPEC, IMMUTABLE_SPEC_MESSAGE)]
   // The requested size may shrink only if it stays above the claim's actual capacity.

@@ -1,8 +1,8 @@
 // PodTemplate. Models kubernetes/pkg/registry/core/podtemplate and its printer.
 
-import { semanticEqual } from '../../../../simulator/json.ts'
 import { resourceRef } from '../../../api/resources.ts'
 import { FieldPath } from '../../../api/schema/field-errors.ts'
+import { equalAs } from '../../../api/schema/typed-equality.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { templateWarnings } from '../../pod-spec/warnings.ts'
 import { withField } from '../../strategy/defaulting.ts'
@@ -24,7 +24,7 @@ export const podTemplateKind = defineKind(POD_TEMPLATES, {
   applyDefaults: (object) => withField(object, 'template', defaultPodTemplate(object.template)),
   prepareForCreate: (object) => withMeta(object, { generation: 1 }),
   prepareForUpdate: (object, old) =>
-    bumpGeneration(object, old, !semanticEqual(object.template, old.template)),
+    bumpGeneration(object, old, !equalAs('PodTemplateSpec', object.template, old.template)),
   ...podTemplateValidation,
   warnings: (object, old) => templateWarnings(object, old, object.template, FieldPath.root('template')),
   row: ({ metadata, template }) => [

@@ -1,10 +1,11 @@
 // Pod. Models kubernetes/pkg/registry/core/pod/strategy.go and its printer.
 
-import { assignOrCopy, semanticEqual, shallowCopyWithout, shallowMerge } from '../../../../simulator/json.ts'
+import { assignOrCopy, shallowCopyWithout, shallowMerge } from '../../../../simulator/json.ts'
 import type { ObjectMeta, Pod, PodCondition, PodSpec } from '../../../api/objects.ts'
 import { formatPodStatusCells } from '../../../api/pod-cells.ts'
 import { PODS } from '../../../api/resources.ts'
 import { FieldPath } from '../../../api/schema/field-errors.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { applyLabelKeys, computeQosClass, defaultPod } from '../../pod-spec/index.ts'
 import { PassedSpecs } from '../../pod-spec/passed-specs.ts'
 import { nameWarnings, podWarnings } from '../../pod-spec/warnings.ts'
@@ -65,7 +66,7 @@ export const podKind = defineKind(PODS, {
   prepareForUpdate: (input, old) => {
     const pod =
       input.spec === old.spec ? input : withField(input, 'spec', preservePriority(old.spec, input.spec))
-    const changed = !semanticEqual(pod.spec, old.spec)
+    const changed = !hasSameSpec(pod, old)
     return shallowMerge(bumpGeneration(pod, old, changed), { status: old.status })
   },
   // A status update cannot change the spec or the owner references.

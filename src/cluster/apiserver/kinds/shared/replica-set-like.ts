@@ -1,9 +1,10 @@
 // The shared parts of ReplicaSets and the older ReplicationControllers, which work alike.
 
-import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import { shallowMerge } from '../../../../simulator/json.ts'
 import type { ReplicaSetLike } from '../../../api/groups/apps.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, validateNonnegativeField } from '../../../api/schema/field-errors.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { formatSelector, getPodSelector } from '../../../api/selectors/label-selector.ts'
 import type { Cell, DescribeDetails } from '../../strategy/kind-definition.ts'
 import { bumpGeneration, getReplicaProgress, STATUS, withMeta } from '../../strategy/kind-definition.ts'
@@ -49,7 +50,7 @@ export const REPLICA_SET_LIKE_STRATEGY = {
     status: EMPTY_STATUS,
   }),
   prepareForUpdate: <T extends ReplicaSetLike>(object: T, old: T): T => {
-    const changed = !semanticEqual(object.spec, old.spec)
+    const changed = !hasSameSpec(object, old)
     return { ...bumpGeneration(object, old, changed), status: old.status }
   },
   prepareForStatusUpdate: <T extends ReplicaSetLike>(object: T, old: T): T =>

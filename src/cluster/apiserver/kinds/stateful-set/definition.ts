@@ -1,10 +1,11 @@
 // StatefulSet. Models kubernetes/pkg/registry/apps/statefulset. `maxUnavailable` is dropped, because its
 // feature gate is off by default.
 
-import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import { shallowMerge } from '../../../../simulator/json.ts'
 import { isDNS1123Label } from '../../../api/formats/name-formats.ts'
 import type { StatefulSet, StatefulSetSpec, StatefulSetStatus } from '../../../api/groups/apps.ts'
 import { STATEFUL_SETS } from '../../../api/groups/apps.ts'
+import { hasSameSpec } from '../../../api/schema/typed-equality.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { resourceWarnings, templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, mapCopyOnWrite, withField } from '../../strategy/defaulting.ts'
@@ -53,7 +54,7 @@ export const statefulSetKind = defineKind(STATEFUL_SETS, {
   }),
   prepareForUpdate: (set, old) => {
     const next = { ...set, spec: dropDisabledFields(set.spec), status: old.status }
-    return bumpGeneration(next, old, !semanticEqual(next.spec, old.spec))
+    return bumpGeneration(next, old, !hasSameSpec(next, old))
   },
   prepareForStatusUpdate: (set, old) =>
     shallowMerge(set, { spec: old.spec, status: set.status ?? EMPTY_STATUS }),

@@ -1,6 +1,5 @@
 // Validates StatefulSets. Models kubernetes/pkg/apis/apps/validation.
 
-import { semanticEqual } from '../../../../simulator/json.ts'
 import { isDNS1123Label } from '../../../api/formats/name-formats.ts'
 import type { StatefulSet, StatefulSetSpec } from '../../../api/groups/apps.ts'
 import type { PodTemplateSpec } from '../../../api/objects.ts'
@@ -12,6 +11,7 @@ import {
   notSupported,
   validateNonnegativeField,
 } from '../../../api/schema/field-errors.ts'
+import { equalAs } from '../../../api/schema/typed-equality.ts'
 import { validateClaimSpec } from '../../pod-spec/claim-spec.ts'
 import { validateTemplateForReplicas } from '../../pod-spec/index.ts'
 import { validateEach, validateFormatOrBlank } from '../../strategy/field-validators.ts'
@@ -109,7 +109,7 @@ function validateImmutableFields(spec: StatefulSetSpec, old: StatefulSetSpec): F
         ([field]) => !MUTABLE_FIELDS.some((mutableField) => mutableField === field),
       ),
     )
-  if (semanticEqual(pickImmutableFields(spec), pickImmutableFields(old))) return []
+  if (equalAs('StatefulSetSpec', pickImmutableFields(spec), pickImmutableFields(old))) return []
   const names = MUTABLE_FIELDS.map((field) => `'${field}'`)
   const fields = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
   return [forbidden(SPEC, `updates to statefulset spec for fields other than ${fields} are forbidden`)]

@@ -1,10 +1,11 @@
 // Helpers for container resources and in-place Pod resizing.
 
-import { deepEqual, semanticEqual, shallowCopyWithout, shallowMerge } from '../../../../simulator/json.ts'
+import { deepEqual, shallowCopyWithout, shallowMerge } from '../../../../simulator/json.ts'
 import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import { milliValue, unitValue } from '../../../api/formats/quantity.ts'
 import { findByName } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, PodCondition, PodSpec, ResourceRequirements } from '../../../api/objects.ts'
+import { isSameAmount } from '../../../api/schema/typed-equality.ts'
 
 /** The state of an unfinished in-place resize. Frozen. */
 export interface ResizeState {
@@ -77,8 +78,8 @@ export function requiresRestartToResize(
   actual: ResourceRequirements,
 ): boolean {
   const isUnchanged = (name: string): boolean =>
-    semanticEqual(resources.limits?.[name], actual.limits?.[name]) &&
-    semanticEqual(resources.requests?.[name], actual.requests?.[name])
+    isSameAmount(resources.limits?.[name], actual.limits?.[name]) &&
+    isSameAmount(resources.requests?.[name], actual.requests?.[name])
   return resizePolicy.some(
     ({ resourceName, restartPolicy }) => restartPolicy === 'RestartContainer' && !isUnchanged(resourceName),
   )
