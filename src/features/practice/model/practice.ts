@@ -280,6 +280,9 @@ export class Practice {
     this.page = Math.min(page ?? this.page, this.exercise.steps.length + 1)
     const report = log.report(digest, cursor)
     if (report.history !== 'same') this.incident?.finishRecovery()
+    // Without an introduction, the learner sees the first step even if the record was taken before it opened.
+    if (this.page === 0 && this.incident === null && this.exercise.intro.text.en.trim() === '')
+      this.openPage(1)
     return report
   }
 

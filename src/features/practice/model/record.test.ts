@@ -76,6 +76,24 @@ test('a resumed exercise continues on the same page', async () => {
   expect(resumed.call('check', [{}])).toEqual(backend.call('check', [{}]))
 })
 
+test('a record that was taken before the first step opened resumes at that step, and can be graded', async () => {
+  const early = await open()
+  typeLine(early, 'k run web --image=nginx')
+  early.call('seek', [{ at: early.session.cursor + 20_000_000 }])
+  const shared = early.call('share', [])
+  expect(decodeRecord(shared).page).toBe(0)
+  const resumed = await open({ shared })
+  expect(practiceOf(resumed)?.page).toBe(1)
+  expect(resumed.call('check', [{}]).exitCode).toBe(0)
+})
+
+test('an exercise with an introduction resumes there', async () => {
+  const details = { intro: { text: 'intro.md' }, steps: [{ title: 'Create it', text: 'step1/text.md' }] }
+  const files = Object.fromEntries(exerciseFolder({ details }, { 'intro.md': 'Welcome.' }))
+  const shared = (await open({ exercise: files })).call('share', [])
+  expect(practiceOf(await open({ exercise: files, shared }))?.page).toBe(0)
+})
+
 const forgeRecord = (overrides: object): string =>
   toBase64Url(deflateSync(strToU8(JSON.stringify({ seed: 1, cursor: 9e7, acts: [], ...overrides }))))
 
