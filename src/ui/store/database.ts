@@ -1,12 +1,10 @@
 // Keeps large records in IndexedDB: sessions, their files and imported exercises. Small ones are in `storage.ts`.
 
 import { createStore, promisifyRequest } from 'idb-keyval'
-import { isStorageSealed, trackWrite } from './storage.ts'
+import { isStorageSealed } from './storage.ts'
 
 /** These are the library's default names, so other sites on the same origin may use this store too. */
 const withStore = createStore('keyval-store', 'keyval')
-
-const FAILURE_KEY = 'indexedDB'
 
 /** Returns the records under a key or a key's prefix as they are stored, or none if the database is blocked. */
 export async function listUnparsed(prefix: string): Promise<ReadonlyMap<string, unknown>> {
@@ -33,19 +31,16 @@ export const getUnparsed = async (key: string): Promise<unknown> => (await listU
 export async function changeRecords(
   changes: Iterable<readonly [key: string, record: unknown]>,
 ): Promise<boolean> {
-  let hasStored = false
   try {
     await withStore('readwrite', (store) => {
       for (const [key, record] of changes) {
         if (record === undefined) store.delete(key)
         else if (!isStorageSealed()) store.put(record, key)
-        hasStored ||= record !== undefined
       }
       return promisifyRequest(store.transaction)
     })
   } catch {
-    return trackWrite(FAILURE_KEY, 'unavailable')
+    return false
   }
-  // A deletion succeeds even in a full database, so it doesn't show that saving works again.
-  return !hasStored || trackWrite(FAILURE_KEY, undefined)
+  return true
 }

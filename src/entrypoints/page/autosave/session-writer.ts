@@ -4,7 +4,7 @@
 import { toRecord } from '../../../session/shared/records/record-format.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import { changeRecords } from '../../../ui/store/database.ts'
-import { removeStored, writeStored } from '../../../ui/store/storage.ts'
+import { removeStored, trackWrite, writeStored } from '../../../ui/store/storage.ts'
 import type { SavedSession, SavedSources } from './session-format.ts'
 import { sessionFormat, sourcesFormat } from './session-format.ts'
 import { getSourcesKey, toDeletion } from './session-keys.ts'
@@ -12,6 +12,9 @@ import { tellOtherTabs } from './tab-channel.ts'
 
 /** The writers with changes that the database hasn't confirmed. A replaced session may still be among them. */
 const unconfirmed = new Set<SessionWriter>()
+
+/** The copy that a closing page leaves in localStorage has the session's key, and fails or succeeds on its own. */
+const getFailureKey = (key: string): string => `database ${key}`
 
 export class SessionWriter {
   readonly key: string
@@ -75,6 +78,7 @@ export class SessionWriter {
       this.isDirty = false
       const { previousKey, sources } = this
       isWritten = await changeRecords(this.listChanges(this.hasUnwrittenSources))
+      trackWrite(getFailureKey(this.key), isWritten ? undefined : 'unavailable')
       if (!isWritten) continue
       this.writtenSources = sources
       this.previousKey = undefined
@@ -110,4 +114,5 @@ export const listUnconfirmedChanges = (): readonly (readonly [string, unknown])[
 /** Keeps a deleted session from returning when the page closes. */
 export function discardUnconfirmed(key: string): void {
   for (const writer of unconfirmed) if (writer.key === key) unconfirmed.delete(writer)
+  trackWrite(getFailureKey(key), undefined)
 }

@@ -3,14 +3,18 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { storeProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { call } from '../../../ui/store/backend.ts'
+import { changeRecords } from '../../../ui/store/database.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
+import { useUnsavedKeys } from '../../../ui/store/storage.ts'
 import { openUserFiles } from '../../../ui/store/user-files.ts'
 import { listWork, loadSources } from '../autosave/saved-sessions.ts'
+import { waitForWrites } from '../autosave/session-writer.ts'
 import { clearStorage, openSavingPage, SMALL_LAB, windowEvents } from '../autosave/testing/saving-page.ts'
 
 await openSavingPage()
 // These modules read `window` when they load.
 const { createBackup, restoreBackup } = await import('./backup.ts')
+const { isWorkAtRisk } = await import('../autosave/open-session.ts')
 const { listWorkRows } = await import('./list-work.ts')
 
 function refuse(): never {
@@ -25,6 +29,7 @@ const closePage = () => windowEvents.dispatchEvent(new Event('pagehide'))
 beforeEach(async () => {
   await call('open', SMALL_LAB)
   await clearStorage()
+  useUnsavedKeys.setState({}, true)
 })
 
 afterEach(() => vi.restoreAllMocks())
@@ -57,6 +62,18 @@ test('a backup has the sessions and the files that the database has refused', as
     ['stored', 'refused'],
   ])
   expect((await loadSources(key))?.files).toEqual(files)
+})
+
+test('a session counts as unsaved until it is written, whatever happens to other records', async () => {
+  const put = fillDatabase()
+  await createNamespace('refused')
+  await waitForWrites()
+  put.mockRestore()
+  await changeRecords([['vitrine.session other', {}]])
+  expect([Object.values(useUnsavedKeys.getState()), isWorkAtRisk()]).toEqual([['unavailable'], true])
+  await createNamespace('stored')
+  await waitForWrites()
+  expect([useUnsavedKeys.getState(), isWorkAtRisk()]).toEqual([{}, false])
 })
 
 test('a backup has the progress that localStorage has refused', async () => {
