@@ -4,14 +4,13 @@
 
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { fingerprint } from './fingerprint.mjs'
 import { ensureInstalled, root } from './install.mjs'
 
-const preferredPort = 4173
-const anyFreePort = 0
+/** The same folder as for `vitrine open` in vitrine.mjs. */
+const sharedFolder = join(root, '.cache', 'served')
 /** Avoids `dist/`, where this build could be mistaken for a publishable site. */
 const pageDir = join(root, '.cache', 'page')
 /** Stores the fingerprint of the sources that the page was built from. */
@@ -37,17 +36,6 @@ function parsePort(text) {
     throw new Error(`--port ${text}: expected a number from 1 to 65535, as in "npm start -- --port 8080".`)
   return port
 }
-
-/**
- * @param {number} port
- * @returns {Promise<boolean>}
- */
-const isPortFree = (port) =>
-  new Promise((resolve) => {
-    const probe = createServer()
-    probe.once('error', () => resolve(false))
-    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)))
-  })
 
 /** Fingerprints the page's build inputs, excluding tests. */
 function fingerprintSources() {
@@ -84,26 +72,61 @@ function ensureBuilt() {
 
 const cliOptions = readArgs(process.argv.slice(3))
 const requestedPort = parsePort(cliOptions.port)
+
+ensureInstalled()
+const { preview, runnerImport } = await import('vite')
+/** @param {string} name */
+const importServerModule = async (name) =>
+  (await runnerImport(join(root, 'src', 'entrypoints', 'server', name), { root, logLevel: 'warn' })).module
+const { announceServer, choosePagePort, DEFAULT_PAGE_PORT, describeOtherPort, isPortFree } =
+  /** @type {typeof import('../../src/entrypoints/server/page-port.ts')} */ (
+    await importServerModule('page-port.ts')
+  )
 if (requestedPort !== undefined && !(await isPortFree(requestedPort)))
   throw new Error(
     `Port ${requestedPort} is in use. Stop the process that uses it, or choose another port: npm start -- --port N`,
   )
 
-ensureInstalled()
 ensureBuilt()
-const { preview } = await import('vite')
 const { EXERCISES, serveExercises } = await import('../build/serve-exercises.mjs')
-const plugins = cliOptions.exercises === undefined ? [] : [serveExercises(cliOptions.exercises)]
-const port = requestedPort ?? ((await isPortFree(preferredPort)) ? preferredPort : anyFreePort)
-const server = await preview({
-  root,
-  logLevel: 'warn',
-  mode: 'quick',
-  build: { outDir: pageDir },
-  plugins,
-  preview: { port, strictPort: requestedPort !== undefined },
-})
-const address = server.httpServer.address()
-if (address === null || typeof address === 'string') throw new Error('The server has no port.')
-const query = cliOptions.exercises === undefined ? '' : `?exercises=${EXERCISES}`
-console.log(`\nVitrine is at http://127.0.0.1:${address.port}/${query}  (Ctrl+C stops it)`)
+const { exercises } = cliOptions
+
+/**
+ * Resolves with the port, which is any free one if `port` is 0.
+ * @param {number} port
+ */
+async function serve(port) {
+  const { sendSharedFile } = /** @type {typeof import('../../src/entrypoints/server/page-server.ts')} */ (
+    await importServerModule('page-server.ts')
+  )
+  /** @type {import('vite').Plugin} */
+  const serveOpenedFiles = {
+    name: 'serve-opened-files',
+    configurePreviewServer({ middlewares }) {
+      middlewares.use((request, response, next) => sendSharedFile(sharedFolder, request, response) || next())
+    },
+  }
+  const server = await preview({
+    root,
+    logLevel: 'warn',
+    mode: 'quick',
+    build: { outDir: pageDir },
+    plugins: [serveOpenedFiles, ...(exercises === undefined ? [] : [serveExercises(exercises)])],
+    preview: { port, strictPort: requestedPort !== undefined },
+  })
+  const address = server.httpServer.address()
+  if (address === null || typeof address === 'string') throw new Error('The server has no port.')
+  process.once('exit', announceServer(sharedFolder, address.port))
+  return address.port
+}
+
+// A server that is already running doesn't have the exercises.
+const choice =
+  requestedPort === undefined
+    ? await choosePagePort(exercises === undefined ? sharedFolder : null)
+    : { port: requestedPort, isRunning: false }
+const port = choice.isRunning ? choice.port : await serve(choice.port)
+if (requestedPort === undefined && port !== DEFAULT_PAGE_PORT) console.warn(`\n${describeOtherPort(port)}`)
+const query = exercises === undefined ? '' : `?exercises=${EXERCISES}`
+const note = choice.isRunning ? 'it was already running' : 'Ctrl+C stops it'
+console.log(`\nVitrine is at http://127.0.0.1:${port}/${query}  (${note})`)

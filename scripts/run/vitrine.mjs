@@ -103,6 +103,7 @@ if (process.argv[2] === '--version') {
 const isPackage = !existsSync(join(root, 'src'))
 if (isPackage) process.env.VITRINE_PAGE = join(root, 'lib', 'page')
 else ensureInstalled()
+process.env.VITRINE_SHARED_FOLDER = join(root, '.cache', 'served')
 const planted = isPackage ? undefined : parsePlantedBug()
 const directory = isPackage
   ? join(root, 'lib', 'cli')

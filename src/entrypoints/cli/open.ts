@@ -10,8 +10,9 @@ import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import { readCompressedLink } from '../../session/share-links/compressed-link.ts'
 import { readHistory, readSharedSession } from '../../session/share-links/read-link.ts'
 import { COMPRESSED_LINK_PREFIX } from '../../session/share-links/write-link.ts'
-import type { PageContent } from '../server/page-server.ts'
-import { servePage } from '../server/page-server.ts'
+import { DEFAULT_PAGE_PORT, describeOtherPort } from '../server/page-port.ts'
+import type { PageContent, PageServer } from '../server/page-server.ts'
+import { serveOnUsualPort, servePage } from '../server/page-server.ts'
 import { readNamedFile } from '../user-files/user-files.ts'
 import type { Command } from './command.ts'
 import { readArguments, readInteger, UsageError } from './command.ts'
@@ -27,7 +28,8 @@ export const open: Command = {
   help: `Usage: vitrine open LINK|FILE [OPTIONS]
 
 Open a saved session or a scenario in your browser. The command prints the URL and serves Vitrine on 127.0.0.1 until
-you press Ctrl+C.
+you press Ctrl+C. The browser keeps saved work by port, so the command shares a running Vitrine's port. If another
+program has that port, it uses the next free one and says so.
 
 Arguments:
   LINK  Share link, either a full URL or the value returned by cluster.link()
@@ -38,7 +40,7 @@ Examples:
   vitrine open lesson.yaml
 
 Options:
-  --port PORT   Port to listen on (default: any free port)
+  --port PORT   Port to listen on (default: ${DEFAULT_PAGE_PORT}, as for "npm start"; 0 for any free port)
   --no-browser  Print the URL without opening a browser
 
 Exit codes:
@@ -54,19 +56,28 @@ Exit codes:
     if (input === undefined) throw new UsageError('specify a link or a file to open')
     if (extra !== undefined) throw new UsageError(`unexpected argument "${extra}"`)
     const content = readPageContent(input)
-    const port = values.port === undefined ? 0 : readInteger('--port', values.port, 0, 65_535)
-    const server = await servePage(process.env.VITRINE_PAGE ?? '', content, port).catch((error: Error) => {
-      throw new UsageError(`--port ${port}: ${error.message}`)
-    })
+    const server = await serve(content, values.port)
+    if (values.port === undefined && server.port !== DEFAULT_PAGE_PORT)
+      terminal.printError(describeOtherPort(server.port))
     terminal.print(server.address)
     if (values['no-browser'] !== true) openBrowser(server.shortUrl)
     await new Promise((resolve) => {
       process.once('SIGINT', resolve)
       process.once('SIGTERM', resolve)
+      process.once('SIGHUP', resolve)
     })
     await server.close()
     return 0
   },
+}
+
+function serve(content: PageContent, portOption: string | undefined): Promise<PageServer> {
+  const { VITRINE_PAGE: folder = '', VITRINE_SHARED_FOLDER: sharedFolder = '' } = process.env
+  if (portOption === undefined) return serveOnUsualPort(folder, content, sharedFolder)
+  const port = readInteger('--port', portOption, 0, 65_535)
+  return servePage(folder, content, port).catch((error: Error) => {
+    throw new UsageError(`--port ${port}: ${error.message}`)
+  })
 }
 
 /** Validates the input before serving it, so that errors appear in the terminal. */
