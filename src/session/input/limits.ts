@@ -1,6 +1,11 @@
 // Size limits for all external input: backend calls, share links and scenario files. They are documented for
 // users in docs/reference/faults.md. The limits for YAML are in src/tools/shared/bounded-yaml.ts.
-import { MAX_FILE_BYTES, MAX_HISTORY_MIB } from '../protocol/calls.ts'
+import {
+  MAX_COMMAND_FILE_BYTES,
+  MAX_COMMAND_FILES,
+  MAX_FILE_BYTES,
+  MAX_HISTORY_MIB,
+} from '../protocol/calls.ts'
 
 const HOUR_MICROS = 3_600_000_000
 
@@ -16,8 +21,8 @@ export const LIMITS = {
   /** A manifest or scenario file, in characters. */
   file: MAX_FILE_BYTES,
   /** The maximum number of files for one command line, and their total size in characters. */
-  files: 64,
-  allFiles: 2 * 1024 * 1024,
+  files: MAX_COMMAND_FILES,
+  allFiles: MAX_COMMAND_FILE_BYTES,
   /**
    * The limits for a request from an external program: the path length in characters, the number of query
    * parameters, and the body length in characters. The body limit matches upstream.

@@ -50,6 +50,9 @@ import type { Attempt, AttemptAction, AttemptProgress } from './what-works.ts'
 export const MAX_FILE_MIB = 1
 
 export const MAX_FILE_BYTES = MAX_FILE_MIB * 1024 * 1024
+/** The number of files that one command line can carry, and their total size. */
+export const MAX_COMMAND_FILES = 64
+export const MAX_COMMAND_FILE_BYTES = 2 * 1024 * 1024
 
 /** The size limit for a history file. */
 export const MAX_HISTORY_MIB = 64

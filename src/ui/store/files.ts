@@ -18,7 +18,7 @@ interface Files {
 
 export const useFiles = create<Files>(() => ({ userFiles: {} }))
 
-const toName = (path: string): string => path.replace(/^(\.\/)+/, '')
+export const toName = (path: string): string => path.replace(/^(\.\/)+/, '')
 
 const omitFiles = (files: FileTexts, paths: readonly string[]): FileTexts => {
   const names = paths.map(toName)
@@ -29,7 +29,7 @@ const omitFiles = (files: FileTexts, paths: readonly string[]): FileTexts => {
  * Returns `files` with a text that the terminal is sure to write. If it has seen that text before the shell changed
  * the file, it would skip it, so the path is then spelled `./name`.
  */
-function addFile(files: FileTexts, home: HomeFiles, name: string, text: string): FileTexts {
+export function addFile(files: FileTexts, home: HomeFiles, name: string, text: string): FileTexts {
   let path = name
   while (home.attached[path] === text && home.files[name] !== text) path = `./${path}`
   return { ...omitFiles(files, [name]), [path]: text }

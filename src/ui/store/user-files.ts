@@ -1,5 +1,5 @@
 // The user's application: its source files and the backend's report on them. The files contain real Secret
-// values, so they are never passed to commands, and the autosave stores them with those values replaced.
+// values, which are replaced in the copies that the terminal and the autosave get.
 
 import { create } from 'zustand'
 import type {
@@ -112,7 +112,16 @@ export const openUserFiles = (
     return report
   })
 
-const updateApplication = (patch: Partial<UserApplication>): void =>
+// cache: redaction renders the charts, and the files seldom change between two uses.
+const redactedFiles = new WeakMap<FolderFiles, FolderFiles>()
+
+export async function redactFiles(files: FolderFiles): Promise<FolderFiles> {
+  const redacted = redactedFiles.get(files) ?? (await call('redactFiles', files))
+  redactedFiles.set(files, redacted)
+  return redacted
+}
+
+export const updateApplication = (patch: Partial<UserApplication>): void =>
   useUserFiles.setState(({ application }) => ({ application: application && { ...application, ...patch } }))
 
 export const editUserFile = (name: string, text: string): void =>

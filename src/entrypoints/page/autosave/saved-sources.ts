@@ -1,11 +1,9 @@
 // Saves the files that the user's application was built from. Computers may be shared, so the stored copy has its
 // Secret values replaced.
 
-import type { FolderFiles } from '../../../session/protocol/calls.ts'
 import { useRedactedPaths } from '../../../ui/page/user-files/redacted-paths.ts'
-import { call } from '../../../ui/store/backend.ts'
 import type { UserApplication } from '../../../ui/store/user-files.ts'
-import { useUserFiles } from '../../../ui/store/user-files.ts'
+import { redactFiles, useUserFiles } from '../../../ui/store/user-files.ts'
 import { useView } from '../../../ui/store/view.ts'
 import type { SavedSources } from './session-format.ts'
 import type { SessionWriter } from './session-writer.ts'
@@ -14,15 +12,6 @@ import type { SessionWriter } from './session-writer.ts'
 const requested = new WeakMap<SessionWriter, UserApplication>()
 const busyWriters = new Set<SessionWriter>()
 const failedWriters = new WeakSet<SessionWriter>()
-
-/** Redaction renders the charts, and the applied files stay the same from one edit to the next. */
-const redactedFiles = new WeakMap<FolderFiles, FolderFiles>()
-
-async function redactFiles(files: FolderFiles): Promise<FolderFiles> {
-  const redacted = redactedFiles.get(files) ?? (await call('redactFiles', files))
-  redactedFiles.set(files, redacted)
-  return redacted
-}
 
 async function redact(application: UserApplication, restoredPaths: readonly string[]): Promise<SavedSources> {
   const { files, appliedFiles, fixedPaths, machines, report } = application

@@ -22,6 +22,7 @@ import {
   usePromptText,
   useTerminal,
 } from '../../../store/terminal.ts'
+import { getUserApplication } from '../../../store/user-files.ts'
 import { useView } from '../../../store/view.ts'
 import { buildCompletionContext, complete } from './completion.ts'
 import type { HistorySearch } from './history-search.ts'
@@ -207,7 +208,10 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
     setDraft(next === 0 ? savedDraft.current : (history.at(-next) ?? ''))
   }
   const handleTab = (event: KeyboardEvent): void => {
-    const files = [...Object.keys(getCommandFiles()), ...(getCurrentHandsOnStep()?.files ?? [])]
+    const files = [
+      ...Object.keys({ ...getUserApplication()?.files, ...getCommandFiles() }),
+      ...(getCurrentHandsOnStep()?.files ?? []),
+    ]
     const { diagram, fleet } = useView.getState()
     const { line, candidates } = complete(draft, buildCompletionContext(diagram, files, kinds, fleet?.names))
     // On an empty line, Tab moves the focus as usual. In a partial command it must not, or the next key could

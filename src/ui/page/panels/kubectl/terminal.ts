@@ -25,6 +25,7 @@ import {
 } from '../../../store/terminal.ts'
 import type { View } from '../../../store/view.ts'
 import { useView, waitForView } from '../../../store/view.ts'
+import { runWithApplicationFiles } from './application-files.ts'
 import { isRead } from './is-read.ts'
 
 /** Matches a shell prompt. Input for other programs, such as `cat`, must keep its leading whitespace. */
@@ -233,7 +234,11 @@ export async function flushPendingLines(): Promise<void> {
 async function runManualCommand(line: string, files: Readonly<Record<string, string>>): Promise<OutputView> {
   const typedAt = now()
   const { selected } = useSelection.getState()
-  const output = await runCommand(line, files, true)
+  const prompt = getPromptText()
+  const isLocalShell = SHELL_PROMPT_PATTERN.test(prompt) && !prompt.includes('@')
+  const output = await runWithApplicationFiles(line, files, isLocalShell, (all) =>
+    runCommand(line, all, true),
+  )
   if (selected !== null) showLogIfChanged(typedAt, selected).catch(() => undefined)
   return output
 }

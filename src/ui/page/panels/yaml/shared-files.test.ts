@@ -1,8 +1,9 @@
 // The editor and the terminal work on the same files.
 
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { call } from '../../../store/backend.ts'
 import { listSharedFiles, putFile, useFiles } from '../../../store/files.ts'
+import { applyUserFiles, editUserFile, getUserApplication, openUserFiles } from '../../../store/user-files.ts'
 import { useView } from '../../../store/view.ts'
 import { openVitrine } from '../../../testing/open-vitrine.ts'
 import { runLine } from '../kubectl/terminal.ts'
@@ -79,4 +80,41 @@ test('the editor’s text survives a rewind, a login elsewhere and a new cluster
   expect(await type('cat my.yaml')).toBe('second\n')
   await openLab()
   expect(await type('cat my.yaml')).toBe('second\n')
+})
+
+describe('with a dropped folder', () => {
+  const SECRET =
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  password: hunter2hunter2\n'
+  const drop = (files: Record<string, string>) => openUserFiles(files, { nodes: 1 })
+  const getFiles = () => getUserApplication()!.files
+
+  test('the terminal has its files without Secret values, and each side sees the other’s changes', async () => {
+    await drop({ 'shop/map.yaml': configMap('red'), 'shop/db/secret.yaml': SECRET })
+    await readColor()
+    expect(await listFiles()).not.toHaveProperty(['shop/map.yaml'])
+    expect(await type('cat shop/map.yaml')).toBe(configMap('red'))
+    expect(await type('grep password shop/db/secret.yaml')).toMatch(/password: .*replaced-by-vitrine/)
+    for (let round = 0; round < 2; round++) {
+      await type('sed -i s/red/blue/ shop/map.yaml')
+      expect(getFiles()).toEqual({ 'shop/map.yaml': configMap('blue'), 'shop/db/secret.yaml': SECRET })
+      await applyUserFiles(getUserApplication()!)
+      expect(await readColor()).toBe('blue')
+      editUserFile('shop/map.yaml', configMap('red'))
+      await type('kubectl apply -f shop/map.yaml')
+      expect(await readColor()).toBe('red')
+    }
+    await type('mv shop/map.yaml shop/moved.yaml; echo note > notes.txt')
+    expect(Object.keys(getFiles())).toEqual(['shop/db/secret.yaml', 'shop/moved.yaml'])
+    expect(await listFiles()).toMatchObject({ 'notes.txt': 'note\n' })
+  })
+
+  test('a file keeps its text if it has the name of the applied copy, or if there are many others', async () => {
+    const source = `# Mine\n${configMap('red')}`
+    const others = Array.from({ length: 70 }, (_, index) => [`many/${index}.yaml`, `index: ${index}\n`])
+    await drop({ ...Object.fromEntries(others), 'application.yaml': source })
+    expect(await type('cat many/69.yaml application.yaml')).toBe(`index: 69\n${source}`)
+    await applyUserFiles(getUserApplication()!)
+    expect([await type('cat application.yaml'), getFiles()['application.yaml']]).toEqual([source, source])
+    expect(await type('ls many | wc -l')).toBe('70\n')
+  })
 })

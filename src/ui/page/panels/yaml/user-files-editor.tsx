@@ -1,12 +1,14 @@
 // The YAML editor for a user-supplied application. It edits the original source files and reapplies all of
-// them.
+// them. It also lists the terminal's other files, each of which is applied on its own.
 
 import { useEffect, useRef } from 'react'
+import type { HomeFiles } from '../../../../session/protocol/calls.ts'
 import { CodeEditor, revealLine } from '../../../design/code-editor.tsx'
 import { Button } from '../../../design/controls/button.tsx'
 import { Select } from '../../../design/controls/field.tsx'
 import { useLazyTexts } from '../../../i18n/use-texts.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
+import { listSharedFiles, putFile } from '../../../store/files.ts'
 import { notify } from '../../../store/notices.ts'
 import type { UserApplication } from '../../../store/user-files.ts'
 import {
@@ -16,11 +18,17 @@ import {
   listEditableFiles,
   useUserFiles,
 } from '../../../store/user-files.ts'
-import { generateFileName } from './manifests.ts'
+import { applyFile, generateFileName } from './manifests.ts'
 
 const selectFile = (file: string): void => useUserFiles.setState({ editorLocation: { file, line: null } })
 
-export function UserFilesEditor({ application }: { readonly application: UserApplication }) {
+export function UserFilesEditor({
+  application,
+  home,
+}: {
+  readonly application: UserApplication
+  readonly home: HomeFiles
+}) {
   const texts = useLazyTexts().userFiles
   const { yaml } = useLazyTexts()
   const { files, appliedFiles, report } = application
@@ -32,16 +40,22 @@ export function UserFilesEditor({ application }: { readonly application: UserApp
     .filter((path) => /(?:^|\/)values\.yaml$/.test(path))
     .sort((a, b) => a.length - b.length)
   const name = location?.file ?? valuesFiles[0] ?? names[0] ?? generateFileName([])
-  const content = files[name]
+  const otherFiles = Object.fromEntries(
+    Object.entries(listSharedFiles(home)).filter(([path]) => !Object.hasOwn(files, path)),
+  )
+  const isOther = Object.hasOwn(otherFiles, name)
+  const content = isOther ? otherFiles[name] : files[name]
   const text = typeof content === 'string' ? content : ''
   useEffect(() => {
     if (location?.line != null) revealLine(editor.current, location.line)
   }, [location])
   const apply = (): void => {
-    if (!isBusy) applyUserFiles(application).catch((error: unknown) => notify(getErrorMessage(error)))
+    if (isBusy) return
+    const applied = isOther ? applyFile(home, name, text, false) : applyUserFiles(application)
+    applied.catch((error: unknown) => notify(getErrorMessage(error)))
   }
   const add = (): void => {
-    const newName = generateFileName(names)
+    const newName = generateFileName([...names, ...Object.keys(otherFiles)])
     editUserFile(newName, '')
     selectFile(newName)
   }
@@ -57,7 +71,7 @@ export function UserFilesEditor({ application }: { readonly application: UserApp
           value={name}
           onChange={({ target }) => selectFile(target.value)}
         >
-          {[...new Set([...names, name])].map((path) => (
+          {[...new Set([...names, ...Object.keys(otherFiles), name])].map((path) => (
             <option key={path}>{path}</option>
           ))}
         </Select>
@@ -65,7 +79,7 @@ export function UserFilesEditor({ application }: { readonly application: UserApp
           {yaml.newFile}
         </Button>
         <Button variant="primary" size="small" title={yaml.shortcut} aria-disabled={isBusy} onClick={apply}>
-          {texts.applyAgain}
+          {isOther ? yaml.apply : texts.applyAgain}
         </Button>
       </div>
       <div className="yaml-body">
@@ -76,7 +90,7 @@ export function UserFilesEditor({ application }: { readonly application: UserApp
           placeholder=""
           highlightedLines={getErrorLines(content === appliedFiles[name] ? report.mistakes : [], name)}
           textAreaRef={editor}
-          onChange={(next) => editUserFile(name, next)}
+          onChange={(next) => (isOther ? putFile(home, name, next) : editUserFile(name, next))}
           onSubmit={apply}
         />
       </div>

@@ -29,14 +29,18 @@ const fetchHomeFiles = (): Promise<HomeFiles | null> => call('homeFiles').catch(
 
 export function YamlPanel() {
   const application = useUserApplication()
-  return application === null ? <ManifestEditor /> : <UserFilesEditor application={application} />
-}
-
-function ManifestEditor() {
-  const texts = useLazyTexts().yaml
   // `listSharedFiles` reads this store.
   useFiles()
   const home = useBackendQuery({ query: fetchHomeFiles, pauseMillis: 200 }) ?? EMPTY_HOME
+  return application === null ? (
+    <ManifestEditor home={home} />
+  ) : (
+    <UserFilesEditor application={application} home={home} />
+  )
+}
+
+function ManifestEditor({ home }: { readonly home: HomeFiles }) {
+  const texts = useLazyTexts().yaml
   const files = listSharedFiles(home)
   const scenario = useView((view) => view.scenario)
   const chapterFiles = collectChapterFiles(scenario)
