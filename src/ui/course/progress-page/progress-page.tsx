@@ -89,6 +89,7 @@ function ProgressPageContent({ code, clearCode }: { readonly code: string | null
                     countStops(mergeInto(), 'solved'),
                   )}
                 </p>
+                <p>{texts.linkOmits}</p>
               </ReadingProse>
             </ReadingScroll>
             <ContinueFooter>

@@ -202,6 +202,12 @@ function CopiedReport({
         <p className="progress-sidebar-description">
           {texts.paste} {isLocalUrl(window.location.href) ? texts.localLinkWarning : null}
         </p>
+        <p className="progress-sidebar-description">
+          {texts.linkOmits}{' '}
+          <Button variant="link" onClick={() => openDialog(SAVED_WORK_DIALOG)}>
+            {texts.backUp}
+          </Button>
+        </p>
         <TextArea
           readOnly
           rows={14}

@@ -29,6 +29,7 @@ const en = {
   paste: 'Paste it into a chat. The link shows your progress, and lets you continue in another browser.',
   localLinkWarning:
     'This link opens only on this computer. On another computer, paste it into Vitrine’s search box.',
+  linkOmits: 'The link doesn’t include exam results, sessions or lesson drafts. To move those, use a backup.',
   copiedLines: 'Progress summary',
   mergePrompt: 'Import this progress?',
   mergeDescription: (solved: number, merged: number) =>
@@ -89,6 +90,7 @@ const zhCN: Texts<typeof en> = {
   notCopied: '请复制以下内容',
   paste: '可粘贴到聊天窗口分享。打开链接即可查看进度，或在其他浏览器中继续学习。',
   localLinkWarning: '此链接只能在本机打开。在其他电脑上，请将链接粘贴到 Vitrine 的搜索框中。',
+  linkOmits: '链接不包含考试成绩、会话和课程草稿。如需迁移这些内容，请使用备份。',
   copiedLines: '进度摘要',
   mergePrompt: '是否合并此进度？',
   mergeDescription: (solved, merged) =>
