@@ -27,6 +27,7 @@ import {
   focusTask,
   openTask,
   resumeExam,
+  retryGrading,
   startExam,
   startExamAutosave,
   tickExam,
@@ -83,6 +84,10 @@ export function ExamPage() {
   const exercises =
     courseResult !== null && 'course' in courseResult ? flattenExercises(courseResult.course) : []
   const tasks = buildExamTasks(exercises, spec)
+  const hasTasks = tasks.length > 0
+  // A saved attempt may have tasks that couldn't be graded at the time.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `tasks` is rebuilt on every render
+  useEffect(() => void retryGrading(tasks), [hasTasks])
   if (isInOtherTab) return <InOtherTab />
   if (phase === 'before') return <ExamIntro spec={spec} isReady={exercises.length > 0} />
   return (

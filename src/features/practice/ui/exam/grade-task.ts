@@ -17,6 +17,12 @@ interface GradedTask extends TaskResult {
 
 const EMPTY_TEXT = toLocalizedText('')
 
+/** Resolves once the view has the check's result. */
+export async function checkOpenTask(): Promise<void> {
+  await call('check', {})
+  await waitForView(({ practice }) => (practice?.checkHistory.length ?? 0) > 0)
+}
+
 export async function gradeTask(exercise: string, record: string): Promise<GradedTask> {
   if (record === '') return { share: 0, says: EMPTY_TEXT, record }
   try {
@@ -30,8 +36,7 @@ export async function gradeTask(exercise: string, record: string): Promise<Grade
       isBuiltIn: true,
       isOwn: true,
     })
-    await call('check', {})
-    await waitForView(({ practice }) => (practice?.checkHistory.length ?? 0) > 0)
+    await checkOpenTask()
     const { practice, clock } = useView.getState()
     if (practice === null) throw new Error('the open exercise has no practice state')
     const { credit } = computeOutcome(exerciseView, practice, clock.now)

@@ -17,6 +17,7 @@ import { getErrorMessage } from '../../../../ui/store/error-message.ts'
 import { isPracticeRoute } from '../../../../ui/store/route.ts'
 import { EDITOR_PROMPT } from '../../../../ui/store/terminal.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { checkOpenTask } from '../exam/grade-task.ts'
 import { loadExerciseFiles } from '../exercise/load-exercise-files.ts'
 import type { Outcome } from './outcome.ts'
 import { computeOutcome } from './outcome.ts'
@@ -27,6 +28,7 @@ export interface Submission {
   readonly search: string
   /** The student's actions, as encoded by the backend. */
   readonly record: string
+  readonly isExamTask?: boolean
 }
 
 export type ReplayedCommand = Pick<CommandView, 'at' | 'line' | 'output' | 'exitCode'>
@@ -58,7 +60,7 @@ export interface ReplayResult {
 export const submissionKey = ({ search, record }: Submission): string => `${search}#${record}`
 
 /** Never rejects, because a submission without a result would block the ones after it. */
-export async function replaySubmission({ search, record }: Submission): Promise<ReplayResult> {
+export async function replaySubmission({ search, record, isExamTask }: Submission): Promise<ReplayResult> {
   let exerciseView: ExerciseView | undefined
   try {
     const { route } = parsePageUrl(`?${search}`, '')
@@ -66,6 +68,8 @@ export async function replaySubmission({ search, record }: Submission): Promise<
     if (files === null) throw new Error(search)
     exerciseView = await call('exercise', files)
     const { replay } = await call('open', { scenario: 'exercise', exercise: files, shared: record })
+    // Grading adds the check to a task's record, unless it has failed on the student's computer.
+    if (isExamTask === true && useView.getState().practice?.checkHistory.length === 0) await checkOpenTask()
     return await readResult(exerciseView, replay ?? null)
   } catch (error) {
     // The typed commands can still be extracted from the record.
@@ -130,17 +134,19 @@ export type ReplayResults = ReadonlyMap<string, ReplayResult>
 
 export function useReplays(submissions: readonly Submission[]): ReplayResults {
   const [results, setResults] = useState<ReplayResults>(new Map())
-  const nextKey = submissions.map(submissionKey).find((key) => !results.has(key))
+  const next = submissions.find((submission) => !results.has(submissionKey(submission)))
+  const nextKey = next && submissionKey(next)
+  const isExamTask = next?.isExamTask === true
   useEffect(() => {
     if (nextKey === undefined) return
     const [search = '', record = ''] = nextKey.split('#')
     let isCurrent = true
-    replaySubmission({ search, record }).then((result) => {
+    replaySubmission({ search, record, isExamTask }).then((result) => {
       if (isCurrent) setResults((previous) => new Map([...previous, [nextKey, result]]))
     })
     return () => {
       isCurrent = false
     }
-  }, [nextKey])
+  }, [nextKey, isExamTask])
   return results
 }

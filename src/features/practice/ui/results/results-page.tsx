@@ -48,6 +48,7 @@ function buildParts(
   return tasks.map(({ exercise, points }, index) => ({
     search: String(new URLSearchParams({ exercises: BUILT_IN_FOLDER, exercise })),
     record: records[index] ?? '',
+    isExamTask: true,
     points,
     title: exercises.find(({ path }) => path === exercise)?.title,
   }))
