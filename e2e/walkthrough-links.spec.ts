@@ -120,9 +120,9 @@ const readStorage = (page: Page): Promise<string> =>
     const waitFor = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)))
     const database =
-      (await indexedDB.databases()).length === 0 ? null : await waitFor(indexedDB.open('keyval-store'))
+      (await indexedDB.databases()).length === 0 ? null : await waitFor(indexedDB.open('vitrine'))
     const records =
-      database === null ? [] : await waitFor(database.transaction('keyval').objectStore('keyval').getAll())
+      database === null ? [] : await waitFor(database.transaction('records').objectStore('records').getAll())
     return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, records])
   })
 

@@ -1,46 +1,76 @@
 // Keeps large records in IndexedDB: sessions, their files and imported exercises. Small ones are in `storage.ts`.
 
-import { createStore, promisifyRequest } from 'idb-keyval'
+import type { LocalizedText } from '../../simulator/localized-text.ts'
+import { deleteOldRecords, moveOldRecords, readEntries } from './default-database.ts'
+import { ObjectStore } from './object-store.ts'
+import { useSettings } from './settings.ts'
+import type { Listing } from './storage.ts'
 import { isStorageSealed } from './storage.ts'
 
-/** These are the library's default names, so other sites on the same origin may use this store too. */
-const withStore = createStore('keyval-store', 'keyval')
+const recordStore = new ObjectStore('vitrine', 'records', 'create')
 
-/** Returns the records under a key or a key's prefix as they are stored, or none if the database is blocked. */
-export async function listUnparsed(prefix: string): Promise<ReadonlyMap<string, unknown>> {
-  try {
-    return await withStore('readonly', async (store) => {
-      const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`)
-      const [keys, records] = await Promise.all([
-        promisifyRequest(store.getAllKeys(range)),
-        promisifyRequest(store.getAll(range)),
-      ])
-      return new Map(keys.map((key, index) => [String(key), records[index]]))
-    })
-  } catch {
-    return new Map()
+const UNREADABLE: LocalizedText = {
+  en: 'The browser’s storage can’t be read at the moment. Try again, or restart the browser.',
+  'zh-CN': '暂时无法读取浏览器存储。请重试，或重启浏览器。',
+}
+
+/** The database can't be read, so whether a record exists is unknown. */
+export class UnreadableStorageError extends Error {
+  constructor() {
+    super(UNREADABLE[useSettings.getState().language])
   }
 }
 
-export const getUnparsed = async (key: string): Promise<unknown> => (await listUnparsed(key)).get(key)
+/** Undefined deletes the record. */
+type Change = readonly [key: string, record: unknown]
 
-/**
- * Applies all changes or none. Resolves with false if the database is blocked or full.
- * @param changes the records by key, as `toRecord` returns them. Undefined deletes one.
- */
-export async function changeRecords(
-  changes: Iterable<readonly [key: string, record: unknown]>,
-): Promise<boolean> {
-  try {
-    await withStore('readwrite', (store) => {
+const hasSucceeded = (operation: Promise<unknown>): Promise<boolean> =>
+  operation.then(
+    () => true,
+    () => false,
+  )
+
+const applyChanges = (changes: readonly Change[]): Promise<boolean> =>
+  hasSucceeded(
+    recordStore.run('readwrite', (store) => {
       for (const [key, record] of changes) {
         if (record === undefined) store.delete(key)
         else if (!isStorageSealed()) store.put(record, key)
       }
-      return promisifyRequest(store.transaction)
-    })
-  } catch {
-    return false
-  }
-  return true
+    }),
+  )
+
+/** Returns as many of the records under a key or a key's prefix as can be read, as they are stored. */
+export async function listReadable(prefix: string): Promise<Listing> {
+  const old = await moveOldRecords((key, record) => applyChanges([[key, record]])).catch(() => null)
+  const current = await recordStore.run('readonly', (store) => readEntries(store, prefix)).catch(() => null)
+  // A write deletes the old record, so one that still exists is the later one.
+  const entries = [...(current ?? []), ...(old ?? [])].filter(([key]) => key.startsWith(prefix))
+  return { records: new Map(entries), isComplete: old !== null && current !== null }
+}
+
+/** Like `listReadable`, but rejects with `UnreadableStorageError` if records may be missing. */
+export async function listUnparsed(prefix: string): Promise<ReadonlyMap<string, unknown>> {
+  const { records, isComplete } = await listReadable(prefix)
+  if (!isComplete) throw new UnreadableStorageError()
+  return records
+}
+
+/** Resolves with undefined if there is no such record, and rejects with `UnreadableStorageError` if there may be one. */
+export async function getUnparsed(key: string): Promise<unknown> {
+  const { records, isComplete } = await listReadable(key)
+  if (!isComplete && !records.has(key)) throw new UnreadableStorageError()
+  return records.get(key)
+}
+
+/**
+ * Applies all changes or none. Resolves with false if the database is blocked or full.
+ * @param changes the records by key, as `toRecord` returns them
+ */
+export async function changeRecords(changes: Iterable<Change>): Promise<boolean> {
+  const list = [...changes]
+  const isApplied = await applyChanges(list)
+  // Deleting old records must work even if they leave no space to create this database.
+  if (!isApplied && list.some(([, record]) => record !== undefined)) return false
+  return (await hasSucceeded(deleteOldRecords(list.map(([key]) => key)))) && isApplied
 }

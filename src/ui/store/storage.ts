@@ -27,6 +27,20 @@ export function trackWrite(key: string, failure: WriteFailure | undefined): bool
   return failure === undefined
 }
 
+/** What localStorage has refused, by key. A backup is the only way to keep these records. */
+export const useRefusedRecords = create<ReadonlyMap<string, unknown>>(() => new Map())
+
+/** @param record undefined once the key has been written or deleted */
+export function trackRefusal(key: string, record: unknown): boolean {
+  const records = new Map(useRefusedRecords.getState())
+  if (record !== undefined) useRefusedRecords.setState(records.set(key, record), true)
+  else if (records.delete(key)) useRefusedRecords.setState(records, true)
+  return trackWrite(key, record === undefined ? undefined : 'unavailable')
+}
+
+export const listRefusedRecords = (prefix: string): readonly (readonly [string, unknown])[] =>
+  [...useRefusedRecords.getState()].filter(([key]) => key.startsWith(prefix))
+
 let isSealed = false
 
 /** Drops all further writes of this page, which would otherwise save again what the user has just deleted. */
@@ -70,16 +84,42 @@ export function writeStored<Value extends object>(
   if (isSealed) return true
   if (migrateRecord({ ...format, migrations: {} }, readUnparsed(key, area)).status === 'newer')
     return trackWrite(key, 'newer')
+  const record = toRecord(format, value)
   try {
-    globalThis[area].setItem(key, JSON.stringify(toRecord(format, value)))
+    globalThis[area].setItem(key, JSON.stringify(record))
   } catch {
-    return trackWrite(key, 'unavailable')
+    return area === 'localStorage' ? trackRefusal(key, record) : trackWrite(key, 'unavailable')
   }
-  return trackWrite(key, undefined)
+  return trackRefusal(key, undefined)
 }
 
-export function removeStored(key: string, area: StorageArea = 'localStorage'): void {
-  if (readStoredText(key, area) !== null) globalThis[area].removeItem(key)
+/** Returns false if the record stays. */
+export function removeStored(key: string, area: StorageArea = 'localStorage'): boolean {
+  trackRefusal(key, undefined)
+  try {
+    if (readStoredText(key, area) !== null) globalThis[area].removeItem(key)
+    return true
+  } catch {
+    return false
+  }
+}
+
+export interface Listing {
+  /** The records by key, as they are stored. */
+  readonly records: ReadonlyMap<string, unknown>
+  /** False if storage has failed, so that there may be other records. */
+  readonly isComplete: boolean
+}
+
+export function listStored(prefix: string, area: StorageArea = 'localStorage'): Listing {
+  try {
+    const storage = globalThis[area]
+    const keys = Object.keys(storage).filter((key) => key.startsWith(prefix))
+    const records = new Map(keys.map((key) => [key, parseJson(storage.getItem(key) ?? '') ?? null]))
+    return { records, isComplete: true }
+  } catch {
+    return { records: new Map(), isComplete: false }
+  }
 }
 
 export function listStoredKeys(prefix: string, area: StorageArea = 'localStorage'): readonly string[] {

@@ -9,7 +9,6 @@ import { toRecord } from '../../../session/shared/records/record-format.ts'
 import { semanticEqual } from '../../../simulator/json.ts'
 import { loadTexts } from '../../../ui/i18n/load-texts.ts'
 import { parsePageUrl } from '../../../ui/page/frame/page-url.ts'
-import { requestPersistence } from '../../../ui/page/frame/persistence.ts'
 import { call, useHasRunCommand, useSnapshot } from '../../../ui/store/backend.ts'
 import { useEditorDrafts } from '../../../ui/store/editor-drafts.ts'
 import { useFiles } from '../../../ui/store/files.ts'
@@ -193,7 +192,6 @@ function store(session: SavedSession, isShown: boolean): void {
   rememberSession(writer.key, session.isLab)
   const application = isShown ? getUserApplication() : null
   if (application !== null) void saveSources(writer, application)
-  if (session.isWork) void requestPersistence()
 }
 
 /** A draft links back to the session that it was recorded from, even if that is somebody else's, unchanged. */

@@ -44,7 +44,7 @@ export function openSession({ key, session }: SessionEntry): void {
 async function markDismissed(key: string): Promise<void> {
   await waitForWrites()
   // Another tab may have written to the session since it was offered.
-  const session = readRecord(sessionFormat, await getUnparsed(key))
+  const session = readRecord(sessionFormat, await getUnparsed(key).catch(() => null))
   if (session !== null)
     await changeRecords([[key, toRecord(sessionFormat, { ...session, isDismissed: true })]])
 }

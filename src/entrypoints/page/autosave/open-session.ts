@@ -1,14 +1,15 @@
 // The saving state of the session that the page shows, and whether leaving it would lose anything.
 
+import { DRAFT_PREFIX } from '../../../features/authoring/ui/stored-drafts.ts'
 import type { Snapshot } from '../../../session/protocol/snapshot.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
-import { useUnsavedKeys } from '../../../ui/store/storage.ts'
+import { listRefusedRecords, useUnsavedKeys } from '../../../ui/store/storage.ts'
 import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.ts'
 import { hasUnsavedSources } from './saved-sources.ts'
 import { getRule, usesStorage } from './saving-rules.ts'
 import type { SavedSession } from './session-format.ts'
 import { createSessionKey } from './session-keys.ts'
-import { SessionWriter } from './session-writer.ts'
+import { hasRefusedWork, SessionWriter } from './session-writer.ts'
 
 /** The session that the page shows, from its opening until another one replaces it. */
 interface OpenSession {
@@ -48,6 +49,7 @@ export function isWorkAtRisk(): boolean {
     getRule().work === 'typed-commands' ? {} : (useUserFiles.getState().pendingFiles?.files ?? {})
   if (open.isTooLarge || Object.values(pastedFiles).some((content) => content !== '')) return true
   if (!usesStorage()) return false
+  if (hasRefusedWork() || listRefusedRecords(DRAFT_PREFIX).length > 0) return true
   const cannotStore = Object.keys(useUnsavedKeys.getState()).length > 0 && open.latest?.isWork === true
   // A rehearsal's report can change the files while saving is suspended.
   const application = open.isOnHold ? useUserFiles.getState().application : getUserApplication()

@@ -5,6 +5,7 @@ import { useAttempt } from '../../../features/practice/ui/exercise/help-usage.ts
 import type { OpenOptions } from '../../../session/protocol/calls.ts'
 import { NEWER_RECORD, readRecord } from '../../../session/shared/records/record-format.ts'
 import { hasCustomExercise } from '../../../ui/course/learning-path/content-source.ts'
+import { loadTexts } from '../../../ui/i18n/load-texts.ts'
 import { offerBackup } from '../../../ui/page/frame/persistence.ts'
 import { notifyReplayMismatch } from '../../../ui/page/frame/replay-notice.ts'
 import { call, useHasRunCommand, useSnapshot } from '../../../ui/store/backend.ts'
@@ -13,7 +14,12 @@ import { quoteError } from '../../../ui/store/error-message.ts'
 import { useFiles } from '../../../ui/store/files.ts'
 import { setPresent, useMode } from '../../../ui/store/mode.ts'
 import { notify, showNotice } from '../../../ui/store/notices.ts'
-import { getPassedSession, isRevisit, parseResumeFragment } from '../../../ui/store/page-load.ts'
+import {
+  buildResumeFragment,
+  getPassedSession,
+  isRevisit,
+  parseResumeFragment,
+} from '../../../ui/store/page-load.ts'
 import { getRoute } from '../../../ui/store/route.ts'
 import { useSettings } from '../../../ui/store/settings.ts'
 import { useView } from '../../../ui/store/view.ts'
@@ -39,10 +45,25 @@ interface FoundSession {
 /** Work that is resumed after this long has become worth a backup. */
 const RETURN_MILLIS = 12 * 60 * 60_000
 
-/** Tells the user if the session exists, but can't be read. */
-async function readSession(key: string | undefined): Promise<FoundSession | null> {
-  const result = key === undefined ? null : await loadSession(key)
-  if (result === null || result.status === 'ok') return result?.value ?? null
+async function reportUnreadable(key: string): Promise<void> {
+  const { app } = await loadTexts(useSettings.getState().language)
+  const run = (): void => {
+    window.history.replaceState(null, '', replaceFragment(buildResumeFragment(key)))
+    window.location.reload()
+  }
+  notify(currentAutosaveTexts().unreadableSession, { actions: [{ label: app.retry, run }] })
+}
+
+/**
+ * Tells the user if the session may exist, but can't be read.
+ * @param onMissing called if it has been deleted
+ */
+async function readSession(key: string | undefined, onMissing?: () => void): Promise<FoundSession | null> {
+  if (key === undefined) return null
+  const result = await loadSession(key).catch(() => reportUnreadable(key))
+  if (result === null) onMissing?.()
+  if (result == null) return null
+  if (result.status === 'ok') return result.value
   const texts = currentAutosaveTexts()
   const newer = texts.restoreFailed(NEWER_RECORD[useSettings.getState().language])
   notify(result.status === 'newer' ? newer : texts.damagedSession)
@@ -56,14 +77,18 @@ async function findSession(): Promise<FoundSession | null> {
     if (session === null) return null
     // Another tab may have continued the session since it was offered.
     const { key } = window.history.state
-    const stored = typeof key === 'string' ? await loadSession(key) : null
+    const stored = typeof key === 'string' ? await loadSession(key).catch(() => undefined) : null
+    if (stored === undefined) return { key, session }
     if (stored?.status !== 'ok') return { session }
     return stored.value.session.changedAt > session.changedAt ? stored.value : { ...stored.value, session }
   }
   const resumedKey = parseResumeFragment(window.location.hash)
   if (resumedKey === undefined) return isRevisit() && usesStorage() ? readSession(findPageKey()) : null
-  const found = usesStorage() ? await readSession(resumedKey ?? findLastLabKey()) : null
-  if (found === null && resumedKey !== null) notify(currentAutosaveTexts().missingSession)
+  const reportMissing = (): void => {
+    if (resumedKey !== null) notify(currentAutosaveTexts().missingSession)
+  }
+  if (!usesStorage()) reportMissing()
+  const found = usesStorage() ? await readSession(resumedKey ?? findLastLabKey(), reportMissing) : null
   window.history.replaceState(null, '', replaceFragment(found?.session.initialFragment ?? ''))
   return found
 }
@@ -102,6 +127,8 @@ async function reopen(
     const { replay, hasAllTimelines } = await openInWorker(session, exercise)
     const sources = await pendingSources
     if (sources != null) restoreSources(sources)
+    if (sources === null && getRoute().page === 'application')
+      notify(currentAutosaveTexts().unreadableSources)
     // Unless everything has opened, the original stays beside the new record.
     const isWhole = hasAllTimelines && sources !== null && (replay?.skipped.length ?? 0) === 0
     continueSession(session, key, isWhole, sources ?? null)

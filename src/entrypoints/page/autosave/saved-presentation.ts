@@ -13,7 +13,7 @@ export function savePresentation(session: SavedSession): void {
   writeStored(presentationFormat, PRESENTATION_KEY, presentation, 'sessionStorage')
 }
 
-export const forgetPresentation = (): void => removeStored(PRESENTATION_KEY, 'sessionStorage')
+export const forgetPresentation = (): void => void removeStored(PRESENTATION_KEY, 'sessionStorage')
 
 /** Returns null unless this page was presenting before it was loaded again. */
 export function loadPresentation() {

@@ -4,7 +4,7 @@
 import { toRecord } from '../../../session/shared/records/record-format.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import { changeRecords } from '../../../ui/store/database.ts'
-import { removeStored, trackWrite, writeStored } from '../../../ui/store/storage.ts'
+import { removeStored, trackWrite, useUnsavedKeys, writeStored } from '../../../ui/store/storage.ts'
 import type { SavedSession, SavedSources } from './session-format.ts'
 import { sessionFormat, sourcesFormat } from './session-format.ts'
 import { getSourcesKey, toDeletion } from './session-keys.ts'
@@ -37,6 +37,11 @@ export class SessionWriter {
 
   get flushed(): Promise<void> | null {
     return this.flushing
+  }
+
+  /** True if the database has refused the latest write, and the session has work. */
+  get hasRefusedWork(): boolean {
+    return this.session?.isWork === true && getFailureKey(this.key) in useUnsavedKeys.getState()
   }
 
   write(session: SavedSession): void {
@@ -84,8 +89,10 @@ export class SessionWriter {
       this.previousKey = undefined
       if (previousKey !== undefined) tellOtherTabs({ moved: previousKey })
     }
-    if (isWritten) unconfirmed.delete(this)
     this.flushing = null
+    if (!isWritten) return
+    unconfirmed.delete(this)
+    retryRefused()
   }
 
   /** Call this when the page is hidden for good, or enters the back/forward cache. */
@@ -106,6 +113,13 @@ export class SessionWriter {
 export async function waitForWrites(): Promise<void> {
   await Promise.all([...unconfirmed].map((writer) => writer.flushed))
 }
+
+/** Call this when the database may accept writes again. A replaced session would otherwise never be written. */
+export function retryRefused(): void {
+  for (const writer of unconfirmed) if (writer.flushed === null) writer.rewrite()
+}
+
+export const hasRefusedWork = (): boolean => [...unconfirmed].some((writer) => writer.hasRefusedWork)
 
 /** What the database lacks. Undefined stands for a record that another one continues. */
 export const listUnconfirmedChanges = (): readonly (readonly [string, unknown])[] =>

@@ -9,6 +9,11 @@ const en = {
   restoreFailed: (reason: string) => `Your session couldn’t be restored: ${reason}`,
   replaced: 'You have saved work from an earlier session.',
   damagedSession: 'A saved session was damaged and couldn’t be restored.',
+  unreadableSession:
+    'Your saved session couldn’t be read from the browser’s storage. It hasn’t been deleted.',
+  unreadableSources: 'The cluster was restored without its files, because they couldn’t be read.',
+  deletionIncomplete:
+    'Some of your work may still be in this browser, because its storage failed. Delete everything again, or clear this site’s data in the browser’s settings.',
   damagedTimelines: 'Only the current timeline was restored, because the others were damaged or too large.',
   confirmStartOver: 'Start over? This session stays in “Saved work”.',
   confirmDiscard: 'Discard what you have done in this session?',
@@ -32,6 +37,10 @@ const zhCN: typeof en = {
   restoreFailed: (reason) => `无法恢复会话：${reason}`,
   replaced: '之前的会话已保存。',
   damagedSession: '保存的会话已损坏，无法恢复。',
+  unreadableSession: '无法从浏览器存储中读取已保存的会话。该会话并未被删除。',
+  unreadableSources: '已恢复集群，但无法读取它的文件。',
+  deletionIncomplete:
+    '浏览器存储出错，部分内容可能尚未删除。请再次全部删除，或在浏览器设置中清除此网站的数据。',
   damagedTimelines: '其他时间线已损坏或过大，仅恢复了当前时间线。',
   confirmStartOver: '重新开始？当前会话会保留在“已保存的内容”中。',
   confirmDiscard: '放弃本次会话中的操作？',

@@ -4,11 +4,12 @@ import { isExamTask } from '../../../features/practice/ui/exercise/exam-mode.ts'
 import { quoteMessage } from '../../../session/shared/quote-value.ts'
 import { PARTS } from '../../../ui/course/learning-path/path.ts'
 import type { Progress } from '../../../ui/course/learning-path/progress.ts'
-import { countStops, isPartDone } from '../../../ui/course/learning-path/progress.ts'
+import { isPartDone } from '../../../ui/course/learning-path/progress.ts'
 import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
-import { offerBackup, requestPersistence } from '../../../ui/page/frame/persistence.ts'
+import { getCurrentTexts } from '../../../ui/i18n/use-texts.ts'
+import { offerBackup } from '../../../ui/page/frame/persistence.ts'
 import { call } from '../../../ui/store/backend.ts'
-import { useMode } from '../../../ui/store/mode.ts'
+import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../../ui/store/mode.ts'
 import { showNotice, useNotices } from '../../../ui/store/notices.ts'
 import { getRoute, hasCluster } from '../../../ui/store/route.ts'
 import type { WriteFailure } from '../../../ui/store/storage.ts'
@@ -39,8 +40,8 @@ export function startWarnings(): void {
 function watchStorage(): void {
   for (const area of ['localStorage', 'sessionStorage'] as const) {
     const key = `${PROBE_KEY} ${area}`
-    writeStored({ version: 1 }, key, { filler: 'x'.repeat(PROBE_CHARACTERS) }, area)
-    removeStored(key, area)
+    if (writeStored({ version: 1 }, key, { filler: 'x'.repeat(PROBE_CHARACTERS) }, area))
+      removeStored(key, area)
   }
   let shown: { readonly failure: WriteFailure; hide(): void } | undefined
   const update = (): void => {
@@ -50,18 +51,21 @@ function watchStorage(): void {
     const texts = currentAutosaveTexts()
     shown = failure && {
       failure,
-      hide: showNotice(failure === 'newer' ? texts.storageIsNewer : texts.storageUnavailable),
+      hide: showNotice(failure === 'newer' ? texts.storageIsNewer : texts.storageUnavailable, {
+        actions: [{ label: getCurrentTexts().app.backUp, run: () => openDialog(SAVED_WORK_DIALOG) }],
+        // Newer notices mustn't displace the warning.
+        onClose: () => {},
+      }),
     }
   }
   update()
   useUnsavedKeys.subscribe(update)
 }
 
-/** Progress is worth keeping from the first solved stop, and finishing a part is a natural moment for a backup. */
+/** Finishing a part is a natural moment for a backup. */
 function protectProgress(): void {
   const countParts = (progress: Progress): number => PARTS.filter((part) => isPartDone(progress, part)).length
   useProgress.subscribe((progress, previous) => {
-    if (countStops(progress, 'solved') > countStops(previous, 'solved')) void requestPersistence()
     if (countParts(progress) > countParts(previous) && hasCluster(getRoute())) void offerBackup()
   })
 }

@@ -2,16 +2,22 @@
 // is for its owner, so it keeps the passwords in typed commands.
 
 import { fromBase64Url, toBase64Url } from '../../../session/shared/records/base64url.ts'
-import { parseRecord, readRecord, toRecord } from '../../../session/shared/records/record-format.ts'
+import {
+  migrateRecord,
+  parseRecord,
+  readRecord,
+  toRecord,
+} from '../../../session/shared/records/record-format.ts'
 import { getNested } from '../../../simulator/json.ts'
-import { PROGRESS_KEY, progressFormat } from '../../../ui/course/learning-path/progress-format.ts'
 import { syncProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { changeRecords } from '../../../ui/store/database.ts'
-import { useUnsavedKeys, writeStored } from '../../../ui/store/storage.ts'
+import type { Listing } from '../../../ui/store/storage.ts'
+import { listRefusedRecords, writeStored } from '../../../ui/store/storage.ts'
 import { listUnconfirmedChanges, waitForWrites } from '../autosave/session-writer.ts'
 import { backupFormat } from './backup-format.ts'
 import type { Collection } from './collections.ts'
 import { COLLECTIONS, listRecords } from './collections.ts'
+import { hasLostParts } from './damage.ts'
 
 /** No file has a path with a null character, so this key can't be mistaken for one. */
 const BYTES_KEY = '\0base64url'
@@ -21,25 +27,47 @@ const encodeBytes = (_key: string, value: unknown): unknown =>
 
 function decodeBytes(_key: string, value: unknown): unknown {
   const encoded = getNested(value, BYTES_KEY)
-  return typeof encoded === 'string' ? fromBase64Url(encoded) : value
+  try {
+    return typeof encoded === 'string' ? fromBase64Url(encoded) : value
+  } catch {
+    // The schema then rejects only this record.
+    return value
+  }
 }
 
-/** Includes the sessions and the progress that storage has refused, because a backup is then their only copy. */
-export async function createBackup(): Promise<string> {
+/** Returns the collection's records, with the changes that localStorage has refused. */
+async function listWithRefused(collection: Collection): Promise<Listing> {
+  const { format, prefix, merge } = collection
+  const listing = await listRecords(collection)
+  const records = new Map(listing.records)
+  for (const [key, record] of listRefusedRecords(prefix)) {
+    // Another tab may have stored a later version since.
+    const [refused, stored] = [readRecord(format, record), readRecord(format, records.get(key))]
+    records.set(key, refused && stored && merge ? toRecord(format, merge(refused, stored)) : record)
+  }
+  return { ...listing, records }
+}
+
+export interface Backup {
+  readonly text: string
+  /** False if storage couldn't be read, so that records may be missing. */
+  readonly isComplete: boolean
+}
+
+/** Includes whatever storage has refused, because a backup is then its only copy. */
+export async function createBackup(): Promise<Backup> {
   await waitForWrites()
   const unconfirmed = listUnconfirmedChanges()
-  const records: (readonly [string, unknown])[] = []
-  for (const collection of COLLECTIONS) records.push(...(await listRecords(collection)))
-  records.push(...unconfirmed)
-  if (useUnsavedKeys.getState()[PROGRESS_KEY] === 'unavailable')
-    records.push([PROGRESS_KEY, toRecord(progressFormat, syncProgress())])
-  return JSON.stringify(
-    { vitrineBackup: toRecord(backupFormat, { records: Object.fromEntries(records) }) },
-    encodeBytes,
-  )
+  const listings: Listing[] = []
+  for (const collection of COLLECTIONS) listings.push(await listWithRefused(collection))
+  const records = Object.fromEntries([...listings.flatMap((listing) => [...listing.records]), ...unconfirmed])
+  return {
+    text: JSON.stringify({ vitrineBackup: toRecord(backupFormat, { records }) }, encodeBytes),
+    isComplete: listings.every(({ isComplete }) => isComplete),
+  }
 }
 
-/** With `partial`, some records are damaged or there is no space for them. With `newer`, nothing has changed. */
+/** With `partial`, some records are damaged or couldn't be stored. With `newer`, nothing has changed. */
 export type BackupOutcome = 'restored' | 'partial' | 'newer' | 'invalid'
 
 function parseBackup(text: string) {
@@ -71,25 +99,55 @@ async function storeImported(
     : writeStored(format, key, value)
 }
 
+/** The prefix of a single record is its whole key. Progress also has a spare copy. */
+const findCollection = (key: string): Collection | undefined =>
+  COLLECTIONS.find(
+    ({ prefix }) => key.startsWith(`${prefix.trimEnd()} `) || key === prefix || key === `${prefix}.spare`,
+  )
+
+/** Resolves with false unless all of the record was added. */
+async function importRecord(
+  collection: Collection,
+  key: string,
+  stored: unknown,
+  localRecords: Map<string, unknown>,
+): Promise<boolean> {
+  const { format, isIntact, merge } = collection
+  const value = readRecord(format, stored)
+  if (value === null) return false
+  const isWhole = !hasLostParts(format, stored, value) && isIntact?.(value) !== false
+  const local = readRecord(format, localRecords.get(key))
+  // What remains of a damaged record is worth keeping, but never in place of a local one.
+  if (!isWhole && local !== null && merge?.(local, value) === value) return false
+  return (await storeImported(collection, key, value, localRecords)) && isWhole
+}
+
 /** Adds the backup's records. Nothing in this browser is lost. */
 export async function restoreBackup(text: string): Promise<BackupOutcome> {
   const backup = parseBackup(text)
   if (backup?.status !== 'ok') return backup?.status === 'newer' ? 'newer' : 'invalid'
-  const entries = Object.entries(backup.value.records).map(([key, stored]) => {
-    const collection = COLLECTIONS.find(({ prefix }) => key.startsWith(prefix))
-    return collection && { key, collection, result: parseRecord(collection.format, stored) }
-  })
-  if (entries.some((entry) => entry === undefined || entry.result.status === 'newer')) return 'newer'
-  let isComplete = true
+  const entries = Object.entries(backup.value.records).map(([key, stored]) => ({
+    key,
+    stored,
+    collection: findCollection(key),
+  }))
+  const isNewer = entries.some(
+    ({ collection, stored }) => collection && migrateRecord(collection.format, stored).status === 'newer',
+  )
+  if (isNewer) return 'newer'
+  let importedCount = 0
   for (const collection of COLLECTIONS) {
-    const localRecords = new Map(await listRecords(collection))
-    for (const entry of entries) {
-      if (entry?.collection !== collection) continue
-      const { key, result } = entry
-      if (result.status !== 'ok' || !(await storeImported(collection, key, result.value, localRecords)))
-        isComplete = false
-    }
+    const { records, isComplete } = await listRecords(collection)
+    // A local record that couldn't be read mustn't be overwritten.
+    if (!isComplete) continue
+    const localRecords = new Map(records)
+    for (const entry of entries)
+      if (
+        entry.collection === collection &&
+        (await importRecord(collection, entry.key, entry.stored, localRecords))
+      )
+        importedCount++
   }
   syncProgress()
-  return isComplete ? 'restored' : 'partial'
+  return importedCount === entries.length ? 'restored' : 'partial'
 }

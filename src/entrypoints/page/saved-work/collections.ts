@@ -20,17 +20,19 @@ import {
   progressFormat,
 } from '../../../ui/course/learning-path/progress-format.ts'
 import { practiceTexts } from '../../../ui/i18n/practice-texts.ts'
-import { listUnparsed } from '../../../ui/store/database.ts'
+import { listReadable } from '../../../ui/store/database.ts'
 import { editorDraftFormat } from '../../../ui/store/editor-draft-format.ts'
 import { EXAM_DRAFT_PREFIX } from '../../../ui/store/editor-drafts.ts'
 import { buildLocalizedUrl } from '../../../ui/store/page-url.ts'
 import { SETTINGS_KEY, settingsFormat } from '../../../ui/store/settings-format.ts'
-import { listStoredKeys, readUnparsed } from '../../../ui/store/storage.ts'
+import type { Listing } from '../../../ui/store/storage.ts'
+import { listStored } from '../../../ui/store/storage.ts'
 import { openSession } from '../autosave/offers.ts'
 import { deleteSession, listSessionRecords } from '../autosave/saved-sessions.ts'
 import { listCommands } from '../autosave/session-commands.ts'
 import { sessionFormat, sourcesFormat } from '../autosave/session-format.ts'
 import { SESSION_PREFIX, SOURCES_PREFIX } from '../autosave/session-keys.ts'
+import { isDecodable } from './damage.ts'
 import { savedWorkTexts } from './texts.ts'
 
 /** A row of the list. */
@@ -41,8 +43,8 @@ export interface WorkItem {
   /** In milliseconds since the Unix epoch. */
   readonly changedAt: number
   open(): void
-  /** Deletes the record with those that belong to it. Default: only the record. */
-  delete?(): unknown
+  /** Deletes the record with those that belong to it. Returns false if it stays. Default: only the record. */
+  delete?(): boolean
 }
 
 export interface Collection<Value extends object = object> {
@@ -50,9 +52,11 @@ export interface Collection<Value extends object = object> {
   readonly area: 'localStorage' | 'database'
   readonly format: RecordFormat<Value>
   /** Returns the records as they are stored. Default: those under `prefix`. */
-  list?(): Promise<ReadonlyMap<string, unknown>>
+  list?(): Promise<Listing>
   /** Deletes a record, even one that can't be read. Default: removes it from localStorage. */
-  remove?(key: string): Promise<void>
+  remove?(key: string): Promise<boolean>
+  /** Checks the parts that the schema takes for plain text. */
+  isIntact?(value: Value): boolean
   /** Absent, or returns null, for a record that the list doesn't show. */
   describe?(value: Value, key: string, language: Language): WorkItem | null
   /** Returns what to keep if a backup has another record under the same key. Default: the local one. */
@@ -91,6 +95,8 @@ export const COLLECTIONS: readonly Collection[] = [
     format: sessionFormat,
     list: listSessionRecords,
     remove: deleteSession,
+    isIntact: ({ text, timelines }) =>
+      isDecodable(text) && (timelines === undefined || isDecodable(timelines)),
     describe: (session, key, language) =>
       session.isWork
         ? {
@@ -108,6 +114,7 @@ export const COLLECTIONS: readonly Collection[] = [
     prefix: EXAM_PREFIX,
     area: 'localStorage',
     format: examFormat,
+    isIntact: ({ records }) => Object.values(records).every((record) => record === '' || isDecodable(record)),
     describe(exam, _key, language) {
       const { title, tracks, results, resume } = practiceTexts[language].exam
       return {
@@ -144,8 +151,7 @@ export const COLLECTIONS: readonly Collection[] = [
   define({ prefix: SETTINGS_KEY, area: 'localStorage', format: settingsFormat }),
 ]
 
-export async function listRecords({ list, area, prefix }: Collection): Promise<ReadonlyMap<string, unknown>> {
+export async function listRecords({ list, area, prefix }: Collection): Promise<Listing> {
   if (list !== undefined) return list()
-  if (area === 'database') return listUnparsed(prefix)
-  return new Map(listStoredKeys(prefix).map((key) => [key, readUnparsed(key)]))
+  return area === 'database' ? listReadable(prefix) : listStored(prefix)
 }

@@ -10,28 +10,37 @@ import { COLLECTIONS, listRecords } from './collections.ts'
 export interface WorkRow {
   readonly key: string
   readonly item: WorkItem | 'newer' | 'damaged'
-  delete(): Promise<void>
+  /** Resolves with false if the record stays. */
+  delete(): Promise<boolean>
+}
+
+export interface WorkList {
+  /** Newest first. */
+  readonly rows: readonly WorkRow[]
+  /** False if storage has failed, so that there may be more work. */
+  readonly isComplete: boolean
 }
 
 const getTime = ({ item }: WorkRow): number => (typeof item === 'string' ? 0 : item.changedAt)
 
-/** Newest first. */
-export async function listWorkRows(language: Language): Promise<readonly WorkRow[]> {
+export async function listWorkRows(language: Language): Promise<WorkList> {
   await waitForWrites()
   const rows: WorkRow[] = []
+  let isComplete = true
   for (const collection of COLLECTIONS) {
     if (collection.describe === undefined) continue
-    for (const [key, stored] of await listRecords(collection)) {
+    const listing = await listRecords(collection)
+    isComplete &&= listing.isComplete
+    for (const [key, stored] of listing.records) {
       const result = parseRecord(collection.format, stored)
       const item = result.status === 'ok' ? collection.describe(result.value, key, language) : result.status
       if (item === null) continue
-      const remove = async (): Promise<void> => {
-        await (typeof item === 'string' || item.delete === undefined
+      const remove = async (): Promise<boolean> =>
+        typeof item === 'string' || item.delete === undefined
           ? (collection.remove ?? removeStored)(key)
-          : item.delete())
-      }
+          : item.delete()
       rows.push({ key, item, delete: remove })
     }
   }
-  return rows.sort((a, b) => getTime(b) - getTime(a))
+  return { rows: rows.sort((a, b) => getTime(b) - getTime(a)), isComplete }
 }

@@ -8,61 +8,29 @@ import { Button } from '../../../ui/design/controls/button.tsx'
 import { ConfirmButton } from '../../../ui/design/controls/confirm-button.tsx'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { saveFile } from '../../../ui/page/exports/export-files.ts'
+import { requestPersistence } from '../../../ui/page/frame/persistence.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
 import { deleteEverything } from '../autosave/delete-everything.ts'
 import type { BackupOutcome } from './backup.ts'
 import { createBackup, restoreBackup } from './backup.ts'
-import type { WorkRow } from './list-work.ts'
+import { useDroppedBackup } from './dropped-backup.ts'
+import type { WorkList, WorkRow } from './list-work.ts'
 import { listWorkRows } from './list-work.ts'
 import { savedWorkTexts } from './texts.ts'
 
 const RECENT_COUNT = 4
 
-const downloadBackup = async (): Promise<void> =>
-  saveFile(`vitrine-backup-${new Date().toLocaleDateString('en-CA')}.json`, await createBackup())
-
 export function SavedWorkPanel() {
   const texts = useTexts(savedWorkTexts)
   const language = useLanguage()
-  const picker = useRef<HTMLInputElement>(null)
-  const [rows, setRows] = useState<readonly WorkRow[] | null>(null)
-  const [showsAll, setShowsAll] = useState(false)
-  const [outcome, setOutcome] = useState<BackupOutcome | null>(null)
-  const refresh = useCallback(async () => setRows(await listWorkRows(language)), [language])
+  const [list, setList] = useState<WorkList | null>(null)
+  const refresh = useCallback(async () => setList(await listWorkRows(language)), [language])
   useEffect(() => void refresh(), [refresh])
-  const restore = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
-    const file = target.files?.[0]
-    if (file === undefined) return
-    setOutcome(await readText(file.name, file).then(restoreBackup, () => 'invalid' as const))
-    target.value = ''
-    await refresh()
-  }
-  if (rows === null) return null
+  if (list === null) return null
   return (
     <div className="saved-work">
-      <section>
-        <p>{rows.length === 0 ? texts.empty : texts.about}</p>
-        <ul>
-          {(showsAll ? rows : rows.slice(0, RECENT_COUNT)).map((row) => (
-            <Row key={row.key} row={row} onDeleted={refresh} />
-          ))}
-        </ul>
-        {showsAll || rows.length <= RECENT_COUNT ? null : (
-          <Button variant="link" onClick={() => setShowsAll(true)}>
-            {texts.showAll(rows.length)}
-          </Button>
-        )}
-      </section>
-      <section>
-        <h3>{texts.backupTitle}</h3>
-        <p>{texts.backupAbout}</p>
-        <div className="saved-work-buttons">
-          <Button onClick={() => void downloadBackup()}>{texts.download}</Button>
-          <Button onClick={() => picker.current?.click()}>{texts.restore}</Button>
-        </div>
-        <input ref={picker} type="file" accept=".json" hidden onChange={(event) => void restore(event)} />
-        <p role="status">{outcome === null ? null : texts.outcomes[outcome]}</p>
-      </section>
+      <WorkSection list={list} onDeleted={refresh} />
+      <BackupSection onRestored={refresh} />
       <section>
         <h3>{texts.sharedTitle}</h3>
         <p>{texts.sharedAbout}</p>
@@ -76,8 +44,78 @@ export function SavedWorkPanel() {
   )
 }
 
+function WorkSection({ list, onDeleted }: { readonly list: WorkList; onDeleted(): Promise<void> }) {
+  const texts = useTexts(savedWorkTexts)
+  const { app } = useTexts()
+  const [showsAll, setShowsAll] = useState(false)
+  const [hasDeletionFailed, setDeletionFailed] = useState(false)
+  const { rows, isComplete } = list
+  const deleteRow = async (row: WorkRow): Promise<void> => {
+    setDeletionFailed(!(await row.delete()))
+    await onDeleted()
+  }
+  return (
+    <section>
+      {rows.length > 0 || isComplete ? <p>{rows.length === 0 ? texts.empty : texts.about}</p> : null}
+      {isComplete ? null : <p role="alert">{texts.incomplete}</p>}
+      <ul>
+        {(showsAll ? rows : rows.slice(0, RECENT_COUNT)).map((row) => (
+          <Row key={row.key} row={row} onDelete={() => deleteRow(row)} />
+        ))}
+      </ul>
+      {hasDeletionFailed ? <p role="alert">{app.deletionFailed}</p> : null}
+      {showsAll || rows.length <= RECENT_COUNT ? null : (
+        <Button variant="link" onClick={() => setShowsAll(true)}>
+          {texts.showAll(rows.length)}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+function BackupSection({ onRestored }: { onRestored(): Promise<void> }) {
+  const texts = useTexts(savedWorkTexts)
+  const picker = useRef<HTMLInputElement>(null)
+  const droppedFile = useDroppedBackup(({ file }) => file)
+  const [outcome, setOutcome] = useState<BackupOutcome | 'incomplete' | null>(null)
+  const download = async (): Promise<void> => {
+    const { text, isComplete } = await createBackup()
+    const day = new Date().toLocaleDateString('en-CA')
+    saveFile(`vitrine-backup-${day}${isComplete ? '' : '-incomplete'}.json`, text)
+    setOutcome(isComplete ? null : 'incomplete')
+    void requestPersistence()
+  }
+  const restore = async (file: File): Promise<void> => {
+    useDroppedBackup.setState({ file: null })
+    setOutcome(await readText(file.name, file).then(restoreBackup, () => 'invalid' as const))
+    await onRestored()
+  }
+  const restorePicked = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
+    const file = target.files?.[0]
+    if (file !== undefined) await restore(file)
+    target.value = ''
+  }
+  return (
+    <section>
+      <h3>{texts.backupTitle}</h3>
+      <p>{texts.backupAbout}</p>
+      <div className="saved-work-buttons">
+        {droppedFile === null ? null : (
+          <Button variant="primary" shape="lines" onClick={() => void restore(droppedFile)}>
+            {texts.restoreDropped(droppedFile.name)}
+          </Button>
+        )}
+        <Button onClick={() => void download()}>{texts.download}</Button>
+        <Button onClick={() => picker.current?.click()}>{texts.restore}</Button>
+      </div>
+      <input ref={picker} type="file" accept=".json" hidden onChange={(event) => void restorePicked(event)} />
+      <p role="status">{outcome === null ? null : texts.outcomes[outcome]}</p>
+    </section>
+  )
+}
+
 /** The open session has no buttons, because the page would save it again. */
-function Row({ row, onDeleted }: { readonly row: WorkRow; onDeleted(): unknown }) {
+function Row({ row, onDelete }: { readonly row: WorkRow; onDelete(): Promise<void> }) {
   const texts = useTexts(savedWorkTexts)
   const language = useLanguage()
   const isOpen = useSessionKey() === row.key
@@ -103,7 +141,7 @@ function Row({ row, onDeleted }: { readonly row: WorkRow; onDeleted(): unknown }
           size="small"
           title={texts.deleteItem(title)}
           confirmLabel={texts.confirmDelete}
-          onConfirm={() => void row.delete().then(onDeleted)}
+          onConfirm={() => void onDelete()}
         >
           {texts.delete}
         </ConfirmButton>

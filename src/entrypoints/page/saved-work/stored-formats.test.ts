@@ -1,8 +1,8 @@
 // Everything that 0.9.0 has stored opens whole. The fixture is what the page of 98b9e5526 left in a browser, with its
 // links and files. Never regenerate it. A new migration needs a fixture of the release before it.
 
-import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { setMany } from 'idb-keyval'
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { listStoredDrafts, storeDraft } from '../../../features/authoring/ui/stored-drafts.ts'
 import { loadExams } from '../../../features/practice/ui/exam/exam-storage.ts'
@@ -13,10 +13,8 @@ import type { RecordFormat } from '../../../session/shared/records/record-format
 import { syncProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { parseProgressReports } from '../../../ui/course/progress-page/progress-report.ts'
 import { call, useSnapshot } from '../../../ui/store/backend.ts'
-import { changeRecords } from '../../../ui/store/database.ts'
 import { loadEditorDraft } from '../../../ui/store/editor-drafts.ts'
 import { useFiles } from '../../../ui/store/files.ts'
-import { useNotices } from '../../../ui/store/notices.ts'
 import { changeSettings, parseSettings } from '../../../ui/store/settings.ts'
 import { readStored, readUnparsed, useUnsavedKeys } from '../../../ui/store/storage.ts'
 import { listWork } from '../autosave/saved-sessions.ts'
@@ -31,6 +29,7 @@ import {
   visit,
 } from '../autosave/testing/saving-page.ts'
 import { autosaveTexts } from '../autosave/texts.ts'
+import { listNotices, listPods, readExercise } from './testing/opened-work.ts'
 
 const OLD = JSON.parse(
   readFileSync('src/entrypoints/page/saved-work/testing/saved-by-98b9e5526.json', 'utf8'),
@@ -62,23 +61,8 @@ async function fillStorage(): Promise<void> {
     Object.fromEntries(
       Object.entries(files).map(([path, base64]) => [path, new Uint8Array(Buffer.from(base64, 'base64'))]),
     )
-  await changeRecords(
+  await setMany(
     Object.entries<Record<string, string>>(OLD.indexedDB).map(([key, files]) => [key, decode(files)]),
-  )
-}
-
-const listPods = async () => (await call('state')).pods.filter(({ namespace }) => namespace === 'default')
-
-function readExercise(path: string): Record<string, string> {
-  const folder = `public/practice/${path}`
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) =>
-    entry.isFile(),
-  )
-  return Object.fromEntries(
-    entries.map(({ parentPath, name }) => [
-      relative(folder, join(parentPath, name)),
-      readFileSync(join(parentPath, name), 'utf8'),
-    ]),
   )
 }
 
@@ -87,10 +71,6 @@ await spyOnMigrations()
 // These modules read `window` when they load.
 const { createBackup, restoreBackup } = await import('./backup.ts')
 const { listWorkRows } = await import('./list-work.ts')
-
-/** Leaves out the offer of a backup, which follows the first save at any time. */
-const listNotices = () =>
-  useNotices.getState().notices.flatMap(({ text }) => (text.includes('A backup file') ? [] : text))
 
 describe('from 0.9.0', () => {
   beforeAll(fillStorage)
@@ -188,13 +168,13 @@ describe('from 0.9.0', () => {
 
 describe('a backup', () => {
   const listTitles = async () =>
-    (await listWorkRows('en')).map(({ item }) =>
+    (await listWorkRows('en')).rows.map(({ item }) =>
       typeof item === 'string' ? item : `${item.title} ${item.detail}`,
     )
 
   test('carries everything to another browser, and adds nothing the second time', async () => {
     await fillStorage()
-    const [titles, backup] = [await listTitles(), await createBackup()]
+    const [titles, backup] = [await listTitles(), (await createBackup()).text]
     await clearStorage()
     history.state = { session: null }
     expect([await restoreBackup(backup), await restoreBackup(backup)]).toEqual(['restored', 'restored'])
@@ -207,7 +187,7 @@ describe('a backup', () => {
 
   test('keeps both versions of a draft that was edited since', async () => {
     await fillStorage()
-    const backup = await createBackup()
+    const backup = (await createBackup()).text
     const [draft] = listStoredDrafts()
     storeDraft({ ...draft!, changedAt: draft!.changedAt + 1, entries: [] })
     await restoreBackup(backup)
@@ -216,7 +196,7 @@ describe('a backup', () => {
 
   test('keeps the edits to the copy of a draft when it is restored again', async () => {
     await fillStorage()
-    const backup = await createBackup()
+    const backup = (await createBackup()).text
     for (const index of [0, 1]) {
       const draft = listStoredDrafts()[index]!
       storeDraft({ ...draft, changedAt: draft.changedAt + 1, entries: [] })
@@ -235,7 +215,6 @@ describe('a backup', () => {
       },
     })
     onTestFinished(() => {
-      useUnsavedKeys.setState({}, true)
       return clearStorage()
     })
     expect(await restoreBackup(JSON.stringify({ vitrineBackup: { formatVersion: 1, records } }))).toBe(
@@ -261,10 +240,9 @@ test('the sessions of 0.9.0 can be deleted one by one while the database is full
   })
   onTestFinished(() => {
     put.mockRestore()
-    useUnsavedKeys.setState({}, true)
   })
   const listSessions = async () =>
-    (await listWorkRows('en')).filter(({ key }) => key.startsWith('vitrine.session '))
+    (await listWorkRows('en')).rows.filter(({ key }) => key.startsWith('vitrine.session '))
   const counts: number[] = []
   for (const row of await listSessions()) {
     await row.delete()
@@ -284,5 +262,5 @@ test('the records of a later version are listed as such, and never overwritten',
     newer,
     { 'vitrine.settings': 'newer' },
   ])
-  expect((await listWorkRows('en')).map(({ item }) => item)).toEqual(['newer', 'damaged'])
+  expect((await listWorkRows('en')).rows.map(({ item }) => item)).toEqual(['newer', 'damaged'])
 })

@@ -5,6 +5,8 @@ import type { Texts, Translations } from '../../../ui/i18n/texts.ts'
 const en = {
   about: 'Sessions, exams and lesson drafts are saved in this browser. Anyone who uses it can open them.',
   empty: 'Nothing is saved yet.',
+  incomplete:
+    'Some saved work may be missing here, because the browser’s storage can’t be read at the moment.',
   session: 'Session',
   draft: 'Lesson draft',
   untitled: 'Untitled',
@@ -19,10 +21,12 @@ const en = {
     'A backup has all of this, and your course progress. It includes any passwords that you typed, so don’t share it.',
   download: 'Download a backup',
   restore: 'Restore a backup…',
+  restoreDropped: (name: string) => `Restore ${name}`,
   outcomes: {
+    incomplete:
+      'This backup is incomplete, because part of the browser’s storage couldn’t be read. Keep your earlier backups, and try again later.',
     restored: 'The backup was added to your saved work.',
-    partial:
-      'Only part of the backup was added. The rest is damaged, or doesn’t fit in this browser’s storage.',
+    partial: 'Only part of the backup was added. The rest is damaged, or couldn’t be stored in this browser.',
     newer: 'This backup was made with a newer version, so update Vitrine to restore it. Nothing has changed.',
     invalid: 'This file isn’t a complete Vitrine backup. Nothing has changed.',
   },
@@ -36,6 +40,7 @@ const en = {
 const zhCN: Texts<typeof en> = {
   about: '会话、考试和课程草稿都保存在当前浏览器中，使用此浏览器的人都能打开。',
   empty: '还没有保存任何内容。',
+  incomplete: '暂时无法读取浏览器存储，此处可能缺少部分已保存的内容。',
   session: '会话',
   draft: '课程草稿',
   untitled: '未命名',
@@ -49,9 +54,11 @@ const zhCN: Texts<typeof en> = {
   backupAbout: '备份包含以上全部内容和学习进度，也包含你输入过的密码，请勿分享。',
   download: '下载备份',
   restore: '从备份恢复……',
+  restoreDropped: (name) => `恢复 ${name}`,
   outcomes: {
+    incomplete: '部分浏览器存储无法读取，此备份不完整。请保留之前的备份，稍后重试。',
     restored: '已将备份合并到已保存的内容中。',
-    partial: '仅恢复了部分内容，其余内容已损坏，或浏览器存储空间不足。',
+    partial: '仅恢复了部分内容，其余内容已损坏，或无法存入此浏览器。',
     newer: '此备份由更新的版本生成，请更新 Vitrine 后再恢复。数据未作更改。',
     invalid: '此文件不是完整的 Vitrine 备份。数据未作更改。',
   },

@@ -19,4 +19,4 @@ export const listStoredDrafts = (): readonly Draft[] =>
 /** Returns false if storage is full or unavailable. */
 export const storeDraft = (draft: Draft): boolean => writeStored(draftFormat, DRAFT_PREFIX + draft.id, draft)
 
-export const deleteDraft = (id: string): void => removeStored(DRAFT_PREFIX + id)
+export const deleteDraft = (id: string): void => void removeStored(DRAFT_PREFIX + id)

@@ -84,6 +84,7 @@ export const app = {
   pageFailedDescription: 'The connection may be down, or the page may have been updated since you opened it.',
   pageBugDescription: 'This is a bug in Vitrine. The browser’s console has the details.',
   savedWork: 'Saved work',
+  deletionFailed: 'This couldn’t be deleted from the browser’s storage. Try again, or restart the browser.',
   backupOffer:
     'This browser may delete your saved work if you stay away for a week. A backup file keeps it safe.',
   backUp: 'Back up…',

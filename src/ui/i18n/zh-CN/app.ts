@@ -78,6 +78,7 @@ export const app: Texts<typeof english> = {
   pageFailedDescription: '可能是网络连接已断开，或网站刚刚更新。',
   pageBugDescription: '这是 Vitrine 的程序错误，详情见浏览器控制台。',
   savedWork: '已保存的内容',
+  deletionFailed: '未能从浏览器存储中删除。请重试，或重启浏览器。',
   backupOffer: '如果一周未访问，浏览器可能清除已保存的内容。建议下载一份备份。',
   backUp: '备份……',
   startOver: '重新开始',

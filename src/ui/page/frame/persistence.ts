@@ -1,5 +1,6 @@
 // A browser may delete a site's storage: any of them when the disk is full, and Safari after seven days without a
-// visit. The page asks for an exemption once there is work to lose, and suggests a backup if it gets none.
+// visit. Firefox grants an exemption only through a prompt, so the page asks for one when the user has finished
+// something or makes a backup, and never in the middle of their work. It suggests a backup if it gets none.
 
 import { getCurrentTexts } from '../../i18n/use-texts.ts'
 import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../store/mode.ts'

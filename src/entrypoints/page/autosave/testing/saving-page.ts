@@ -7,6 +7,7 @@ import { parsePageUrl } from '../../../../ui/page/frame/page-url.ts'
 import { changeRecords, listUnparsed } from '../../../../ui/store/database.ts'
 import { useNotices } from '../../../../ui/store/notices.ts'
 import { setRoute } from '../../../../ui/store/route.ts'
+import { useRefusedRecords, useUnsavedKeys } from '../../../../ui/store/storage.ts'
 import { createMemoryStorage } from '../../../../ui/testing/memory-storage.ts'
 import { openVitrine } from '../../../../ui/testing/open-vitrine.ts'
 import { loadSession } from '../saved-sessions.ts'
@@ -54,6 +55,8 @@ export async function clearStorage(): Promise<void> {
   await waitForWrites()
   await changeRecords([...(await listUnparsed('')).keys()].map((key) => [key, undefined]))
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, createMemoryStorage())
+  useUnsavedKeys.setState({}, true)
+  useRefusedRecords.setState(new Map(), true)
   history.state = null
   useNotices.setState({ notices: [] })
 }

@@ -34,9 +34,10 @@ export const loadExams = (): readonly Exam[] =>
 const listKeysOf = ({ start }: Exam): readonly string[] =>
   listStoredKeys(EXAM_PREFIX).filter((key) => readStored(examFormat, key)?.start === start)
 
-export function deleteExam(exam: Exam): void {
-  for (const key of [...listKeysOf(exam), ownerKey(exam)]) removeStored(key)
+/** Returns false if the attempt stays. */
+export function deleteExam(exam: Exam): boolean {
   discardExamDrafts(exam.start)
+  return [...listKeysOf(exam), ownerKey(exam)].every((key) => removeStored(key))
 }
 
 export interface ExamClaim {

@@ -4,13 +4,15 @@
 
 import { create } from 'zustand'
 import { offerBackup } from '../../../../ui/page/frame/persistence.ts'
+import { EXAM_DRAFT_PREFIX } from '../../../../ui/store/editor-drafts.ts'
+import { listRefusedRecords, trackRefusal } from '../../../../ui/store/storage.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import type { Task } from './choose-tasks.ts'
 import type { Exam, ExamSpec } from './exam-format.ts'
 import type { ExamClaim } from './exam-storage.ts'
 import { claimExam, loadExams, matchesRequest } from './exam-storage.ts'
 import { gradeTask } from './grade-task.ts'
-import type { TaskSnapshotMessage } from './task-messages.ts'
+import type { RefusedDraftMessage, TaskSnapshotMessage } from './task-messages.ts'
 import { isTrustedOrigin, TARGET_ORIGIN, TASK_CLOSING_MESSAGE } from './task-messages.ts'
 
 const INITIAL_EXAM: Exam = {
@@ -41,7 +43,10 @@ function saveExam(exam: Exam): void {
 }
 
 function confirmIfUnsaved(event: BeforeUnloadEvent): void {
-  if (claim?.isHeld() === true && !claim.save(useExam.getState())) event.preventDefault()
+  if (claim?.isHeld() !== true) return
+  const exam = useExam.getState()
+  const hasUnsavedDraft = exam.phase === 'running' && listRefusedRecords(EXAM_DRAFT_PREFIX).length > 0
+  if (!claim.save(exam) || hasUnsavedDraft) event.preventDefault()
 }
 
 /** Starts saving the exam and the records that its tasks report. Returns a cleanup function. */
@@ -94,11 +99,16 @@ let onFinalSnapshot = (): void => undefined
  */
 let pendingFlush: Promise<void> = Promise.resolve()
 
-function handleTaskMessage({ source, origin, data }: MessageEvent<Partial<TaskSnapshotMessage>>): void {
+function handleTaskMessage({
+  source,
+  origin,
+  data,
+}: MessageEvent<TaskSnapshotMessage | RefusedDraftMessage>): void {
   const { phase, open, records } = useExam.getState()
   // After the exam, the student can keep experimenting in a task without changing the submitted result.
   if (phase === 'over') return
   if (open === null || source !== getTaskWindow() || !isTrustedOrigin(origin)) return
+  if (data.type === 'vitrine:draft-refused') trackRefusal(data.key, data.draft)
   if (data.type !== 'vitrine:task-kept') return
   if (typeof data.record === 'string') useExam.setState({ records: { ...records, [open]: data.record } })
   isTaskConnected = true
@@ -157,11 +167,10 @@ export async function finishExam(tasks: readonly Task[]): Promise<void> {
 
 /** Grades the tasks whose grading failed, for example because their files couldn't be downloaded. */
 export async function retryGrading(tasks: readonly Task[]): Promise<void> {
-  if (useExam.getState().phase !== 'over' || tasks.length === 0) return
-  const graded = Object.entries(useExam.getState().results).filter(
-    ([, { isUngraded }]) => isUngraded !== true,
-  )
-  useExam.setState({ phase: 'judging', results: Object.fromEntries(graded) })
+  const { phase, results } = useExam.getState()
+  const graded = Object.entries(results).filter(([, { isUngraded }]) => isUngraded !== true)
+  if (phase !== 'over' || tasks.length === 0 || graded.length === Object.keys(results).length) return
+  useExam.setState({ phase: 'judging', open: null, results: Object.fromEntries(graded) })
   await gradeRemainingTasks(tasks)
 }
 

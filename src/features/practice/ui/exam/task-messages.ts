@@ -2,6 +2,8 @@
 // iframe open at a time, and stores only the recorded actions of the other tasks.
 
 import { call, useSnapshot } from '../../../../ui/store/backend.ts'
+import { EXAM_DRAFT_PREFIX } from '../../../../ui/store/editor-drafts.ts'
+import { useRefusedRecords } from '../../../../ui/store/storage.ts'
 
 /** Sent by the exam page to a task's iframe before closing it. */
 export const TASK_CLOSING_MESSAGE = 'vitrine:task-closes'
@@ -16,6 +18,14 @@ export interface TaskSnapshotMessage {
   readonly record: string | null
   /** True for the response to `TASK_CLOSING_MESSAGE`. */
   readonly isLast: boolean
+}
+
+/** Sent by a task's iframe, because only the exam page warns about storage and makes backups. */
+export interface RefusedDraftMessage {
+  readonly type: 'vitrine:draft-refused'
+  readonly key: string
+  /** Undefined once the editor's draft has been stored or discarded. */
+  readonly draft: unknown
 }
 
 /**
@@ -45,6 +55,12 @@ export function startTaskReporting(): void {
   // iframe can respond.
   postSnapshot(null)
   useSnapshot.subscribe(({ snapshot }) => postSnapshot(snapshot?.text ?? null))
+  useRefusedRecords.subscribe((records, previous) => {
+    for (const key of new Set([...records.keys(), ...previous.keys()])) {
+      const message: RefusedDraftMessage = { type: 'vitrine:draft-refused', key, draft: records.get(key) }
+      if (key.startsWith(EXAM_DRAFT_PREFIX)) window.parent.postMessage(message, TARGET_ORIGIN)
+    }
+  })
   window.addEventListener('message', ({ origin, source, data }) => {
     if (isTrustedOrigin(origin) && source === window.parent && data === TASK_CLOSING_MESSAGE)
       void sendFinalSnapshot()

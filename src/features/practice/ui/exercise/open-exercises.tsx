@@ -6,6 +6,8 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { listPickedFiles } from '../../../../ui/page/frame/input-files.ts'
+import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { notify } from '../../../../ui/store/notices.ts'
 import { importExercises } from './folders/import-exercises.ts'
 import type { ImportedFolder } from './folders/imported.ts'
 import { deleteImportedFolder, importFolder, importZip, listImportedFolders } from './folders/imported.ts'
@@ -13,13 +15,18 @@ import { buildExerciseUrl, toImportedLocation } from './folders/index.ts'
 
 export function OpenExercises() {
   const texts = useTexts(practiceTexts).exercise
+  const { app } = useTexts()
   const [names, setNames] = useState<readonly string[]>([])
   const [isReading, setReading] = useState(false)
   const folderInput = useRef<HTMLInputElement>(null)
   const zipInput = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    listImportedFolders().then(setNames)
+    listImportedFolders().then(setNames, (error: unknown) => notify(getErrorMessage(error)))
   }, [])
+  const remove = async (name: string): Promise<void> => {
+    if (await deleteImportedFolder(name)) setNames((previous) => previous.filter((other) => other !== name))
+    else notify(app.deletionFailed)
+  }
   const open = async (pendingFolder: Promise<ImportedFolder>): Promise<void> => {
     setReading(true)
     await importExercises(pendingFolder)
@@ -62,7 +69,7 @@ export function OpenExercises() {
                 variant="quiet"
                 aria-label={texts.remove(name)}
                 title={texts.remove(name)}
-                onClick={() => deleteImportedFolder(name).then(listImportedFolders).then(setNames)}
+                onClick={() => void remove(name)}
               >
                 ×
               </Button>

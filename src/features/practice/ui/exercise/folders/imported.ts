@@ -28,13 +28,13 @@ export async function loadImportedFolder(name: string): Promise<ExerciseFolder |
   }
 }
 
-/** Returns the names of all imported folders, or an empty list if storage is unavailable. */
+/** Returns the names of all imported folders. Rejects with `UnreadableStorageError`. */
 export const listImportedFolders = async (): Promise<readonly string[]> =>
   [...(await listUnparsed(FOLDER_PREFIX)).keys()].map((key) => key.slice(FOLDER_PREFIX.length))
 
-export async function deleteImportedFolder(name: string): Promise<void> {
-  await changeRecords([[FOLDER_PREFIX + name, undefined]])
-}
+/** Resolves with false if the folder stays. */
+export const deleteImportedFolder = (name: string): Promise<boolean> =>
+  changeRecords([[FOLDER_PREFIX + name, undefined]])
 
 /** A folder to import, reduced to the files that exercises can use. */
 export interface ImportedFolder {
