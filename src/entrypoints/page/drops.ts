@@ -3,6 +3,7 @@
 // it. The code that reads the files is loaded lazily.
 
 import { create } from 'zustand'
+import type { DroppedItem } from '../../ui/page/frame/input-files.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { getRoute } from '../../ui/store/route.ts'
 import { useView } from '../../ui/store/view.ts'
@@ -32,6 +33,20 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
   if (address !== null) openLink(address)
 }
 
+declare global {
+  interface DataTransferItem {
+    /** Only Chromium has this. */
+    getAsFileSystemHandle?(): Promise<FileSystemHandle | null>
+  }
+}
+
+/** On a `file:` page, Chromium can't read a `FileSystemEntry`. It can read a `File`, and a folder's handle. */
+async function takeItem(item: DataTransferItem): Promise<DroppedItem | null> {
+  const entry = item.webkitGetAsEntry()
+  if (entry?.isDirectory !== true) return item.getAsFile()
+  return (window.location.protocol === 'file:' ? await item.getAsFileSystemHandle?.() : null) ?? entry
+}
+
 export function installDropHandlers(): void {
   document.addEventListener('paste', handlePaste)
   document.addEventListener('dragover', (event) => {
@@ -49,7 +64,7 @@ export function installDropHandlers(): void {
     event.preventDefault()
     // The browser clears `dataTransfer.items` when this handler returns.
     const items = [...(event.dataTransfer?.items ?? [])]
-    const entries = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [])
-    import('./import-files.ts').then(({ importDroppedFiles }) => importDroppedFiles(entries))
+    const dropped = Promise.all(items.map(takeItem))
+    import('./import-files.ts').then(({ importDroppedFiles }) => importDroppedFiles(dropped))
   })
 }

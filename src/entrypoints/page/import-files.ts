@@ -3,6 +3,7 @@
 
 import { HISTORY_FILE_PREFIX, MAX_FILE_BYTES } from '../../session/protocol/calls.ts'
 import { readApplicationFiles } from '../../session/shared/application-files.ts'
+import type { EncodingError } from '../../session/shared/decode-file.ts'
 import { previewText, readBytes } from '../../session/shared/decode-file.ts'
 import { loadLazyTexts } from '../../ui/i18n/load-texts.ts'
 import type { DroppedItem, InputFile } from '../../ui/page/frame/input-files.ts'
@@ -10,10 +11,13 @@ import { listDroppedFiles } from '../../ui/page/frame/input-files.ts'
 import { openFile } from '../../ui/page/frame/open-file.ts'
 import { quoteError } from '../../ui/store/error-message.ts'
 import { openDialog, SAVED_WORK_DIALOG } from '../../ui/store/mode.ts'
-import { notify } from '../../ui/store/notices.ts'
+import { showNotice } from '../../ui/store/notices.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useUserFiles } from '../../ui/store/user-files.ts'
+import { useDroppedBackup } from './saved-work/dropped-backup.ts'
 import { enterLab, openOrShowErrors } from './user-application.ts'
+
+const MAX_REPORTED_FILES = 3
 
 const loadExercises = () => import('../../features/practice/ui/exercise/folders/imported.ts')
 
@@ -49,16 +53,34 @@ async function expandZip(inputFiles: readonly InputFile[]): Promise<readonly Inp
   }))
 }
 
+/** Removes the notice about the previous files. */
+let hideProblem = (): void => {}
+
+/** As with an invalid manifest, a file in the wrong encoding doesn't keep the others from loading. */
+async function openApplication(inputFiles: readonly InputFile[]): Promise<void> {
+  const errors: EncodingError[] = []
+  const files = await readApplicationFiles(inputFiles, (error) => errors.push(error))
+  const [firstError] = errors
+  if (firstError !== undefined) {
+    if (Object.keys(files).length === 0) throw firstError
+    const { userFiles } = await loadLazyTexts(useSettings.getState().language)
+    const reasons = errors.slice(0, MAX_REPORTED_FILES).map(quoteError)
+    hideProblem = showNotice([userFiles.skipped(errors.length), ...reasons].join(' '))
+  }
+  await openOrShowErrors(files)
+}
+
 async function openByType(inputFiles: readonly InputFile[]): Promise<void> {
   const onlyFile = getOnlyFile(inputFiles)
-  // A backup counts as the user's own work, so a drop only leads to the dialog that restores it.
-  if (onlyFile !== undefined && /^\s*\{\s*"vitrineBackup"/.test(await preview(onlyFile.file)))
+  if (onlyFile !== undefined && /^\s*\{\s*"vitrineBackup"/.test(await preview(onlyFile.file))) {
+    useDroppedBackup.setState({ file: onlyFile.file })
     return openDialog(SAVED_WORK_DIALOG)
+  }
   if (onlyFile !== undefined && (await isSessionFile(onlyFile))) {
     await openFile(onlyFile.path, onlyFile.file)
     return enterLab(null)
   }
-  if (!(await hasExercises(inputFiles))) return openOrShowErrors(await readApplicationFiles(inputFiles))
+  if (!(await hasExercises(inputFiles))) return openApplication(inputFiles)
   const { importExercises } = await import('../../features/practice/ui/exercise/folders/import-exercises.ts')
   return importExercises((await loadExercises()).importFolder(inputFiles))
 }
@@ -68,13 +90,16 @@ export async function importFiles(
   inputFiles: Promise<readonly InputFile[]> | readonly InputFile[],
 ): Promise<void> {
   if (useUserFiles.getState().operation !== null) return
+  hideProblem()
   try {
     await openByType(await expandZip(await inputFiles))
   } catch (error) {
     const { userFiles } = await loadLazyTexts(useSettings.getState().language)
-    notify(error instanceof RangeError ? userFiles.tooLarge : userFiles.openFailed(quoteError(error)))
+    hideProblem = showNotice(
+      error instanceof RangeError ? userFiles.tooLarge : userFiles.openFailed(quoteError(error)),
+    )
   }
 }
 
-export const importDroppedFiles = (entries: readonly DroppedItem[]): Promise<void> =>
-  importFiles(listDroppedFiles(entries))
+export const importDroppedFiles = (dropped: Promise<readonly (DroppedItem | null)[]>): Promise<void> =>
+  importFiles(dropped.then((items) => listDroppedFiles(items.filter((item) => item !== null))))

@@ -3,7 +3,7 @@
 
 import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from '../protocol/application-report.ts'
 import type { FolderFiles } from '../protocol/calls.ts'
-import { decodeAsset, decodeText, previewText, readBytes, readText } from './decode-file.ts'
+import { decodeAsset, decodeText, EncodingError, previewText, readBytes } from './decode-file.ts'
 import { MAX_FOLDER_BYTES } from './folder-files.ts'
 
 /** The subset of the browser's `File` interface that the CLI also implements. */
@@ -40,9 +40,9 @@ async function selectApplicationFiles(
   const chartDirs = candidates.flatMap(({ path }) => /^(.*\/|)Chart\.yaml$/.exec(path)?.slice(1) ?? [])
   const kustomizations = candidates.filter(({ path }) => KUSTOMIZATION.test(path))
   checkLimits(kustomizations)
-  const kustomizationText = (
-    await Promise.all(kustomizations.map(({ path, file }) => readText(path, file)))
-  ).join('\n')
+  const kustomizationText = (await Promise.all(kustomizations.map(({ file }) => readBytes(file))))
+    .map(previewText)
+    .join('\n')
   const isApplicationFile = async ({ path, file }: CandidateFile): Promise<boolean> => {
     const enclosingCharts = chartDirs.filter((chartDir) => path.startsWith(chartDir))
     if (enclosingCharts.length > 0)
@@ -58,15 +58,27 @@ async function selectApplicationFiles(
   return candidates.filter((_candidate, index) => isSelected[index])
 }
 
-/** Throws `RangeError` if the application has too many files or is too large, and `EncodingError`. */
-export async function readApplicationFiles(candidates: readonly CandidateFile[]): Promise<FolderFiles> {
+/**
+ * Throws `RangeError` if the application has too many files or is too large.
+ * @param onUndecodable called for each file that is left out. Without it, such a file throws `EncodingError`.
+ */
+export async function readApplicationFiles(
+  candidates: readonly CandidateFile[],
+  onUndecodable?: (error: EncodingError) => void,
+): Promise<FolderFiles> {
   const selectedFiles = await selectApplicationFiles(candidates)
   checkLimits(selectedFiles)
   // A single file is a manifest, whatever its name.
   const decode = selectedFiles.length === 1 ? decodeText : decodeAsset
   const read = async ({ path, file }: CandidateFile) => {
     const bytes = await readBytes(file)
-    return [path, path.endsWith('.tgz') ? bytes : decode(path, bytes)] as const
+    try {
+      return [[path, path.endsWith('.tgz') ? bytes : decode(path, bytes)] as const]
+    } catch (error) {
+      if (!(error instanceof EncodingError) || onUndecodable === undefined) throw error
+      onUndecodable(error)
+      return []
+    }
   }
-  return Object.fromEntries(await Promise.all(selectedFiles.map(read)))
+  return Object.fromEntries((await Promise.all(selectedFiles.map(read))).flat())
 }

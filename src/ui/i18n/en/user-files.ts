@@ -34,6 +34,7 @@ export const userFiles = {
   dropToOpen: 'Drop to open',
   opening: 'Opening your application…',
   tooLarge: `An application is limited to ${MAX_APPLICATION_MIB} MiB in ${MAX_APPLICATION_FILES} files. Try a subfolder.`,
+  skipped: (count: number) => `${count === 1 ? 'One file was' : `${count} files were`} left out.`,
   openFailed: (reason: string) => `The files couldn’t be opened: ${reason}`,
   pasteTitle: 'Paste your YAML',
   pasteHint: 'Manifests, or the output of helm template or kubectl kustomize.',

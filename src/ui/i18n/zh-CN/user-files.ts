@@ -34,6 +34,7 @@ export const userFiles: Texts<typeof english> = {
   dropToOpen: '松开即可打开',
   opening: '正在打开你的应用……',
   tooLarge: `文件超出限制：一个应用最多 ${MAX_APPLICATION_FILES} 个文件，共 ${MAX_APPLICATION_MIB} MiB。请改为打开子文件夹。`,
+  skipped: (count) => `已跳过 ${count} 个文件。`,
   openFailed: (reason) => `无法打开这些文件：${reason}`,
   pasteTitle: '粘贴你的 YAML',
   pasteHint: '支持资源清单，以及 helm template 或 kubectl kustomize 的输出。',

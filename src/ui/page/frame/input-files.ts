@@ -15,16 +15,28 @@ export interface InputFile {
   readonly file: File
 }
 
-/** A dropped item. A file that doesn't exist on disk has no `FileSystemEntry`. */
-export type DroppedItem = FileSystemEntry | File
+export type DroppedItem = File | FileSystemEntry | FileSystemHandle
 
 export const listPickedFiles = (list: FileList): readonly InputFile[] =>
   [...list]
     .map((file) => ({ path: file.webkitRelativePath || file.name, file }))
     .filter(({ path }) => !isToolingPath(path))
 
-const isDirectory = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory
-const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile
+const isFileEntry = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile
+const isDirectoryEntry = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory
+
+/** Resolves with the file, or with the items in a folder. */
+async function readItem(item: DroppedItem): Promise<File | readonly DroppedItem[]> {
+  if (item instanceof File) return item
+  if ('isFile' in item) {
+    if (isFileEntry(item)) return new Promise<File>((resolve, reject) => item.file(resolve, reject))
+    return isDirectoryEntry(item) ? readAllEntries(item) : []
+  }
+  if (item instanceof FileSystemFileHandle) return item.getFile()
+  const children: FileSystemHandle[] = []
+  if (item instanceof FileSystemDirectoryHandle) for await (const child of item.values()) children.push(child)
+  return children
+}
 
 /** @throws RangeError if there are more than `MAX_INPUT_FILES` files */
 export async function listDroppedFiles(items: readonly DroppedItem[]): Promise<readonly InputFile[]> {
@@ -33,11 +45,9 @@ export async function listDroppedFiles(items: readonly DroppedItem[]): Promise<r
     const path = parentPath + entry.name
     if (isToolingPath(path)) return
     if (files.length >= MAX_INPUT_FILES) throw new RangeError(path)
-    if (entry instanceof File) files.push({ path, file: entry })
-    else if (isFile(entry))
-      files.push({ path, file: await new Promise<File>((resolve, reject) => entry.file(resolve, reject)) })
-    else if (isDirectory(entry))
-      for (const child of await readAllEntries(entry)) await visit(child, `${path}/`)
+    const content = await readItem(entry)
+    if (content instanceof File) files.push({ path, file: content })
+    else for (const child of content) await visit(child, `${path}/`)
   }
   for (const entry of items) await visit(entry, '')
   return files
