@@ -32,7 +32,22 @@ export function detectImages(state: KubeletState, now: Micros): void {
 }
 
 /** The runtime pins the pause image, because every sandbox needs it. */
-const isPinned = ({ name }: RuntimeImage): boolean => name.includes('/pause:')
+const isPinned = ({ name }: Pick<RuntimeImage, 'name'>): boolean => name.includes('/pause:')
+
+/**
+ * True if a user has loaded or removed an image behind the kubelet's back. Upstream lists the images every 30 s.
+ * Reading the runtime's disk instead spares an idle node these calls.
+ */
+export function hasStaleImageList(state: KubeletState, context: Context): boolean {
+  const { images, activePull, runtimeListed, runtimeLostAt } = state
+  if (!runtimeListed || runtimeLostAt !== null || activePull !== null) return false
+  const stored = context.localDisk('containerd')?.images
+  if (stored === undefined) return false
+  for (const { name } of images) if (stored[name] === undefined) return true
+  for (const name in stored)
+    if (!isPinned({ name }) && !images.some((image) => image.name === name)) return true
+  return false
+}
 
 /** Images that may be removed now, the least recently used first. */
 function listUnusedImages(state: KubeletState, now: Micros): readonly RuntimeImage[] {

@@ -11,7 +11,7 @@ import type { Node } from '../../../api/objects.ts'
 import { getNodeModule } from '../../lazy.ts'
 import { formatOutageError, RUNTIME_REQUEST_TIMEOUT } from '../cri-client.ts'
 import type { NodeReport } from '../effects.ts'
-import { garbageCollectImages } from '../images/image-gc.ts'
+import { garbageCollectImages, hasStaleImageList } from '../images/image-gc.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState } from '../kubelet-state.ts'
 import { hasContainerGcFailed } from './container-gc.ts'
@@ -91,7 +91,7 @@ export function handleStatusTick(state: KubeletState, context: Context, runner: 
   if (gcError !== '') recordNodeEvent(state, 'FreeDiskSpaceFailed', context, runner, gcError, 'Warning')
   if (hasContainerGcFailed(state, STATUS_PERIOD, context))
     recordNodeEvent(state, 'ContainerGCFailed', context, runner, formatOutageError(state), 'Warning')
-  if (state.imagesChanged) {
+  if (state.imagesChanged || hasStaleImageList(state, context)) {
     state.imagesChanged = false
     runner.start(state, 'listImages', [], context)
     return
