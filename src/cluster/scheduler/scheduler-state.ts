@@ -8,7 +8,7 @@ import { REPLICATION_CONTROLLERS, STATEFUL_SETS } from '../api/groups/apps.ts'
 import { DISRUPTION_BUDGETS } from '../api/groups/policy.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'
-import { NODES, PODS, REPLICA_SETS, SERVICES } from '../api/resources.ts'
+import { NAMESPACES, NODES, PODS, REPLICA_SETS, SERVICES } from '../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES, STORAGE_CLASSES } from '../api/volumes/objects.ts'
 import type { EventRecorderState } from '../client/event-recorder.ts'
 import type { ClientState, InformerSpec } from '../client/index.ts'
@@ -59,6 +59,8 @@ export interface SchedulerState {
   readonly nominations: CowMap<NominatedPod>
   /** Volume bindings in progress, keyed by the UID of the waiting Pod. */
   readonly volumePlans: Map<string, VolumePlan>
+  /** Set once a Pod's affinity selects Namespaces. Upstream watches them from the start. */
+  watchesNamespaces: boolean
   currentAttempt: Attempt | null
   /** The index at which the next search for feasible nodes starts. */
   nextStartNodeIndex: number
@@ -112,3 +114,9 @@ export const informers: readonly InformerSpec[] = [
   // Preemption prefers victims whose budget allows a disruption.
   { ref: DISRUPTION_BUDGETS },
 ]
+
+const NAMESPACE_INFORMERS: readonly InformerSpec[] = [{ ref: NAMESPACES }]
+const NO_INFORMERS: readonly InformerSpec[] = []
+
+export const getExtraInformers = ({ watchesNamespaces }: SchedulerState): readonly InformerSpec[] =>
+  watchesNamespaces ? NAMESPACE_INFORMERS : NO_INFORMERS

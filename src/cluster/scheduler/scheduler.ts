@@ -37,10 +37,17 @@ import { createCache, createSnapshot } from './cache/cache.ts'
 import type { Change } from './event-handlers.ts'
 import { handleNodeChange, handlePodChange, handleStorageChange } from './event-handlers.ts'
 import { REPORT_FAILURE, updatePodStatus } from './failure.ts'
+import { selectsNamespaces } from './framework/affinity-terms.ts'
 import { EVICT, evict } from './preemption.ts'
 import { createSchedulingQueue } from './queue/scheduling-queue.ts'
 import type { SchedulerConfig, SchedulerHost, SchedulerState } from './scheduler-state.ts'
-import { framework, informers, isStorageResource, SCHEDULER_NAME } from './scheduler-state.ts'
+import {
+  framework,
+  getExtraInformers,
+  informers,
+  isStorageResource,
+  SCHEDULER_NAME,
+} from './scheduler-state.ts'
 import type { CacheReadEffect } from './volumes.ts'
 import { BIND_VOLUMES, bindVolumes } from './volumes.ts'
 
@@ -57,9 +64,13 @@ const IDENTITY_SUFFIX_LENGTH = 7
 const client: Client<SchedulerState> = new Client<SchedulerState>({
   state: (state) => state.client,
   informers,
+  extraInformers: getExtraInformers,
   onChange(state, change, context) {
-    if (change.ref.resource === PODS.resource) handlePodChange(state, castChange<Pod>(change), context.now)
-    else if (change.ref.resource === NODES.resource)
+    if (change.ref.resource === PODS.resource) {
+      const podChange = castChange<Pod>(change)
+      handlePodChange(state, podChange, context.now)
+      watchNamespacesFor(state, podChange.object, context)
+    } else if (change.ref.resource === NODES.resource)
       handleNodeChange(state, castChange<Node>(change), context.now)
     else if (isStorageResource(change.ref)) handleStorageChange(state, change, context.now)
   },
@@ -71,6 +82,13 @@ const client: Client<SchedulerState> = new Client<SchedulerState>({
     else recorder.handleResponse(state, value as ApiResult<unknown>, context)
   },
 })
+
+/** Scheduling pauses until the Namespaces are listed. */
+function watchNamespacesFor(state: SchedulerState, pod: Pod, context: Context): void {
+  if (state.watchesNamespaces || !selectsNamespaces(pod)) return
+  state.watchesNamespaces = true
+  client.startNewInformers(state, context)
+}
 
 /** The cast is safe because an informer only delivers objects of its resource. */
 const castChange = <T>(change: InformerChange): Change<T> => change as InformerChange & Change<T>
@@ -159,6 +177,7 @@ function init(config: SchedulerConfig): SchedulerState {
     cache: createCache(),
     nominations: cowMap(),
     volumePlans: new Map(),
+    watchesNamespaces: false,
     currentAttempt: null,
     nextStartNodeIndex: 0,
     flushAt: 0,

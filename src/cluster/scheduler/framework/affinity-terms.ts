@@ -1,5 +1,4 @@
-// A Pod's compiled inter-Pod affinity and anti-affinity terms. Models framework.AffinityTerm. Namespace
-// selectors only see the `kubernetes.io/metadata.name` label, which every namespace has.
+// A Pod's compiled inter-Pod affinity and anti-affinity terms. Models framework.AffinityTerm.
 
 import type { Affinity, Pod } from '../../api/objects.ts'
 import type { Selector } from '../../api/selectors/label-selector.ts'
@@ -13,7 +12,8 @@ export interface AffinityTerm {
   readonly topologyKey: string
   readonly selector: Selector
   readonly namespaces: readonly string[]
-  readonly namespaceSelector: Selector
+  /** Selects further namespaces by their labels. */
+  readonly namespaceSelector: Selector | null
   /** The weight of a preferred term, or `HARD_POD_AFFINITY_WEIGHT` for a required term. */
   readonly weight: number
 }
@@ -59,7 +59,7 @@ function compileTerms(affinity: PodAffinity | undefined, pod: Pod): AffinityTerm
       topologyKey,
       selector: selectorFromObject(labelSelector),
       namespaces: usesPodNamespace ? [pod.metadata.namespace] : namespaces,
-      namespaceSelector: selectorFromObject(namespaceSelector),
+      namespaceSelector: namespaceSelector === undefined ? null : selectorFromObject(namespaceSelector),
       weight,
     }
   }
@@ -73,10 +73,20 @@ function compileTerms(affinity: PodAffinity | undefined, pod: Pod): AffinityTerm
   }
 }
 
-export const termMatchesPod = (
-  { namespaces, namespaceSelector, selector }: AffinityTerm,
-  { metadata: { namespace, labels } }: Pod,
-): boolean =>
-  (namespaces.includes(namespace) ||
-    selectorMatches(namespaceSelector, { 'kubernetes.io/metadata.name': namespace })) &&
-  selectorMatches(selector, labels)
+function listAllTerms(pod: Pod): readonly AffinityTerm[] {
+  const { affinity, antiAffinity } = getAffinityTerms(pod)
+  return [...affinity.required, ...affinity.preferred, ...antiAffinity.required, ...antiAffinity.preferred]
+}
+
+export const selectsNamespaces = (pod: Pod): boolean =>
+  hasAffinity(pod) && listAllTerms(pod).some(({ namespaceSelector }) => namespaceSelector !== null)
+
+export type TermMatcher = (term: AffinityTerm, pod: Pod) => boolean
+
+/** @param isSelected tells whether a selector matches the labels of a Namespace */
+export const createTermMatcher =
+  (isSelected: (selector: Selector, namespace: string) => boolean): TermMatcher =>
+  ({ namespaces, namespaceSelector, selector }, { metadata: { namespace, labels } }) =>
+    (namespaces.includes(namespace) ||
+      (namespaceSelector !== null && isSelected(namespaceSelector, namespace))) &&
+    selectorMatches(selector, labels)

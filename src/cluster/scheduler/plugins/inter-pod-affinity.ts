@@ -1,10 +1,13 @@
 // Filters and scores nodes by podAffinity and podAntiAffinity, including the terms of existing Pods that
 // match the incoming Pod. Models plugins/interpodaffinity, without the fast path for terms that apply to a
 // single node.
+
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Node, Pod } from '../../api/objects.ts'
-import type { AffinityTerm } from '../framework/affinity-terms.ts'
-import { getAffinityTerms, termMatchesPod } from '../framework/affinity-terms.ts'
+import { NAMESPACES } from '../../api/resources.ts'
+import { selectorMatches } from '../../api/selectors/label-selector.ts'
+import type { AffinityTerm, TermMatcher } from '../framework/affinity-terms.ts'
+import { createTermMatcher, getAffinityTerms } from '../framework/affinity-terms.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
 import type { AssignedPod, Plugin, Snapshot } from '../framework/plugin.ts'
 import { MAX_NODE_SCORE } from '../framework/plugin.ts'
@@ -27,12 +30,24 @@ const SKIPPED = Object.freeze({ status: SKIP })
 type TopologyPair = string
 
 /** The number of Pods in each topology domain that affect where the incoming Pod can run. */
-interface PreFilterState {
+interface DomainCounts {
   readonly affinityCounts: Tally
   readonly antiAffinityCounts: Tally
   /** Existing Pods whose required anti-affinity matches the incoming Pod. */
   readonly existingAntiAffinityCounts: Tally
 }
+
+interface PreFilterState extends DomainCounts {
+  readonly matches: TermMatcher
+}
+
+const createMatcher = ({ objects }: Snapshot): TermMatcher =>
+  createTermMatcher((selector, name) =>
+    selectorMatches(selector, objects.get(NAMESPACES, name)?.metadata.labels),
+  )
+
+/** A queueing hint can't read Namespaces, and a needless attempt is harmless. */
+const mayMatch = createTermMatcher(() => true)
 
 const listTopologyPairs = ({ metadata: { labels = {} } }: Node): readonly TopologyPair[] =>
   Object.entries(labels).map(([key, value]) => `${key}=${value}`)
@@ -54,29 +69,31 @@ const indexNodesByName = ({ nodes }: Snapshot): ReadonlyMap<string, Node> =>
 function findAffectedPods(pod: Pod, snapshot: Snapshot): readonly AssignedPod[] {
   const existingPods = snapshot.podsWithAffinity()
   if (existingPods.length === 0) return existingPods
+  const matches = createMatcher(snapshot)
   return existingPods.filter(({ pod: other }) => {
     const { affinity, antiAffinity } = getAffinityTerms(other)
     return [affinity.required, affinity.preferred, antiAffinity.required, antiAffinity.preferred].some(
-      (terms) => terms.some((term) => termMatchesPod(term, pod)),
+      (terms) => terms.some((term) => matches(term, pod)),
     )
   })
 }
 
-const matchesAllTerms = (terms: readonly AffinityTerm[], pod: Pod): boolean =>
-  terms.length > 0 && terms.every((term) => termMatchesPod(term, pod))
+const matchesAllTerms = (matches: TermMatcher, terms: readonly AffinityTerm[], pod: Pod): boolean =>
+  terms.length > 0 && terms.every((term) => matches(term, pod))
 
 /**
  * Calls `visit` for each topology pair in which `other`, running on `node`, affects `pod` through a required
  * term of either Pod.
  */
 function forEachMatchedPair(
+  matches: TermMatcher,
   pod: Pod,
   other: Pod,
   node: Node | undefined,
-  visit: (field: keyof PreFilterState, pair: TopologyPair) => void,
+  visit: (field: keyof DomainCounts, pair: TopologyPair) => void,
 ): void {
   const { affinity, antiAffinity } = getAffinityTerms(pod)
-  const visitTerms = (field: keyof PreFilterState, terms: readonly AffinityTerm[]): void => {
+  const visitTerms = (field: keyof DomainCounts, terms: readonly AffinityTerm[]): void => {
     for (const term of terms) {
       const pair = topologyPairOf(node, term)
       if (pair !== undefined) visit(field, pair)
@@ -84,12 +101,12 @@ function forEachMatchedPair(
   }
   visitTerms(
     'existingAntiAffinityCounts',
-    getAffinityTerms(other).antiAffinity.required.filter((term) => termMatchesPod(term, pod)),
+    getAffinityTerms(other).antiAffinity.required.filter((term) => matches(term, pod)),
   )
-  if (matchesAllTerms(affinity.required, other)) visitTerms('affinityCounts', affinity.required)
+  if (matchesAllTerms(matches, affinity.required, other)) visitTerms('affinityCounts', affinity.required)
   visitTerms(
     'antiAffinityCounts',
-    antiAffinity.required.filter((term) => termMatchesPod(term, other)),
+    antiAffinity.required.filter((term) => matches(term, other)),
   )
 }
 
@@ -99,17 +116,19 @@ function computePreFilterState(pod: Pod, snapshot: Snapshot): PreFilterState | n
   const hasTerms = affinity.required.length > 0 || antiAffinity.required.length > 0
   if (!hasTerms && existingPods.length === 0) return null
   const nodes = indexNodesByName(snapshot)
+  const matches = createMatcher(snapshot)
   const counts = {
     affinityCounts: new Map<TopologyPair, number>(),
     antiAffinityCounts: new Map(),
     existingAntiAffinityCounts: new Map(),
   }
   for (const { pod: other, node } of hasTerms ? snapshot.allPods() : existingPods)
-    forEachMatchedPair(pod, other, nodes.get(node), (field, pair) => {
+    forEachMatchedPair(matches, pod, other, nodes.get(node), (field, pair) => {
       counts[field].set(pair, (counts[field].get(pair) ?? 0) + 1)
     })
   if (!hasTerms && counts.existingAntiAffinityCounts.size === 0) return null
   return {
+    matches,
     affinityCounts: createTally(counts.affinityCounts),
     antiAffinityCounts: createTally(counts.antiAffinityCounts),
     existingAntiAffinityCounts: createTally(counts.existingAntiAffinityCounts),
@@ -119,14 +138,14 @@ function computePreFilterState(pod: Pod, snapshot: Snapshot): PreFilterState | n
 function filterNode(
   pod: Pod,
   node: Node,
-  { affinityCounts, antiAffinityCounts, existingAntiAffinityCounts }: PreFilterState,
+  { matches, affinityCounts, antiAffinityCounts, existingAntiAffinityCounts }: PreFilterState,
 ): Status | null {
   const { affinity, antiAffinity } = getAffinityTerms(pod)
   const hasMatch = (tally: Tally, pair: TopologyPair | undefined): boolean =>
     pair !== undefined && getCount(tally, pair) > 0
   const requiredPairs = affinity.required.map((term) => topologyPairOf(node, term))
   // The first Pod of a group with affinity to itself may run in any domain, or the group could never start.
-  const isFirstInGroup = affinityCounts.total === 0 && matchesAllTerms(affinity.required, pod)
+  const isFirstInGroup = affinityCounts.total === 0 && matchesAllTerms(matches, affinity.required, pod)
   const satisfiesAffinity = requiredPairs.every(
     (pair) => pair !== undefined && (isFirstInGroup || hasMatch(affinityCounts, pair)),
   )
@@ -152,9 +171,10 @@ function computeTopologyScores(pod: Pod, snapshot: Snapshot): TopologyScores | n
   if (existingPods.length === 0) return null
   const topologyScores = new Map<TopologyPair, number>()
   const nodes = indexNodesByName(snapshot)
+  const matches = createMatcher(snapshot)
   const processTerms = (terms: readonly AffinityTerm[], targetPod: Pod, node: string, sign: 1 | -1): void => {
     for (const term of terms) {
-      const pair = termMatchesPod(term, targetPod) ? topologyPairOf(nodes.get(node), term) : undefined
+      const pair = matches(term, targetPod) ? topologyPairOf(nodes.get(node), term) : undefined
       if (pair !== undefined) topologyScores.set(pair, (topologyScores.get(pair) ?? 0) + sign * term.weight)
     }
   }
@@ -172,8 +192,8 @@ function computeTopologyScores(pod: Pod, snapshot: Snapshot): TopologyScores | n
 
 /** Returns true if either Pod has a required anti-affinity term that matches the other. */
 const hasAntiAffinityConflict = (pod: Pod, other: Pod): boolean =>
-  getAffinityTerms(pod).antiAffinity.required.some((term) => termMatchesPod(term, other)) ||
-  getAffinityTerms(other).antiAffinity.required.some((term) => termMatchesPod(term, pod))
+  getAffinityTerms(pod).antiAffinity.required.some((term) => mayMatch(term, other)) ||
+  getAffinityTerms(other).antiAffinity.required.some((term) => mayMatch(term, pod))
 
 /**
  * Returns true if the event may let the queued Pod fit, for example because a required Pod was added or a
@@ -181,7 +201,7 @@ const hasAntiAffinityConflict = (pod: Pod, other: Pod): boolean =>
  */
 function isSchedulableAfterEvent(queuedPod: Pod, event: ClusterEvent): boolean {
   const satisfiesAffinity = (other: Pod): boolean =>
-    matchesAllTerms(getAffinityTerms(queuedPod).affinity.required, other)
+    matchesAllTerms(mayMatch, getAffinityTerms(queuedPod).affinity.required, other)
   switch (event.resource) {
     case 'pod':
       return !deepEqual(event.pod.metadata.labels, event.previous.metadata.labels)
@@ -211,7 +231,7 @@ export const interPodAffinity: Plugin<PreFilterState, TopologyScores> = {
   },
   updatePreFilterState({ pod }, initialState, other, { node }, sign) {
     let state = initialState
-    forEachMatchedPair(pod, other, node, (field, pair) => {
+    forEachMatchedPair(state.matches, pod, other, node, (field, pair) => {
       state = { ...state, [field]: adjustCount(state[field], pair, sign) }
     })
     return state
