@@ -5,6 +5,7 @@
 import { deepEqual } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
 import { all } from '../../simulator/task.ts'
+import { repackSubsets } from '../api/endpoints/repack.ts'
 import { isIPv6 } from '../api/formats/ip-formats.ts'
 import { SERVICE_NAME_LABEL, SLICE_MANAGER_LABEL } from '../api/labels.ts'
 import type {
@@ -85,8 +86,7 @@ const deleteMirroredSlices = (key: string, slices: readonly EndpointSlice[]): Ta
   applyPlan(key, { toCreate: [], toUpdate: [], toDelete: slices }, [])
 
 /** Endpoints with the leader annotation are locks for leader election, which change often and route nothing. */
-const shouldMirror = ({ metadata: { labels, annotations, deletionTimestamp } }: Endpoints): boolean =>
-  deletionTimestamp === undefined &&
+const shouldMirror = ({ metadata: { labels, annotations } }: Endpoints): boolean =>
   labels?.['endpointslice.kubernetes.io/skip-mirror'] !== 'true' &&
   annotations?.['control-plane.alpha.kubernetes.io/leader'] === undefined
 
@@ -98,7 +98,7 @@ type SliceContent = Pick<EndpointSlice, 'addressType' | 'endpoints'> & {
 function* buildDesiredSlices(endpoints: Endpoints): Task<readonly SliceContent[]> {
   const desired: (SliceContent & { readonly endpoints: Endpoint[] })[] = []
   let skipped = 0
-  for (const subset of endpoints.subsets ?? []) {
+  for (const subset of repackSubsets(endpoints.subsets ?? [])) {
     const ports = (subset.ports ?? []).map((port) => ({ ...port, name: port.name ?? '' }))
     const { addresses = [], notReadyAddresses = [] } = subset
     const subsetEndpoints = [
@@ -161,6 +161,8 @@ function planSlices(
       exactMatches[index] ?? claimSlice(({ addressType }) => addressType === content.addressType)
     const metadata = buildSliceMetadata(endpoints)
     if (existing === undefined) {
+      // The garbage collector may be waiting for the slices of deleted Endpoints to disappear.
+      if (endpoints.metadata.deletionTimestamp !== undefined) continue
       const { namespace, name } = endpoints.metadata
       const newMetadata = { ...metadata, namespace, generateName: `${name}-` }
       toCreate.push({

@@ -1,6 +1,9 @@
 // Derives the Endpoints that the endpoints controller writes upstream for Services with a selector.
 
 import { deepEqual, shallowMerge } from '../../../simulator/json.ts'
+import { findCondition } from '../../api/conditions.ts'
+import { getEndpointPorts } from '../../api/endpoints/ports.ts'
+import { repackSubsets } from '../../api/endpoints/repack.ts'
 import { SERVICE_NAME_LABEL, SLICE_CONTROLLER, SLICE_MANAGER_LABEL } from '../../api/labels.ts'
 import type {
   EndpointAddress,
@@ -9,8 +12,10 @@ import type {
   EndpointSubset,
   Endpoints,
   Labels,
+  Pod,
   Service,
 } from '../../api/objects.ts'
+import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { EMPTY_SYSTEM_METADATA, KUBERNETES_SERVICE_KEY } from '../services/kubernetes-service.ts'
 
 const MANAGED_BY = 'endpoints.kubernetes.io/managed-by'
@@ -22,10 +27,12 @@ export const isControllerManaged = ({ metadata: { labels } }: Pick<Endpoints, 'm
 /**
  * Builds the Endpoints of the `kubernetes` Service and of Services with a selector, skipping those that have
  * no EndpointSlice yet.
+ * @param nodelessPods the Pods that are bound to a Node that doesn't exist
  */
 export function buildManagedEndpoints(
   services: readonly Service[],
   slices: readonly EndpointSlice[],
+  nodelessPods: readonly Pod[],
 ): readonly Endpoints[] {
   const byService = new Map<string, EndpointSlice[]>()
   for (const slice of slices) {
@@ -46,7 +53,11 @@ export function buildManagedEndpoints(
       : { ...extractServiceLabels(serviceSlices[0]?.metadata.labels), [MANAGED_BY]: CONTROLLER }
     // A Pod that has none of the Service's named ports is in a slice without ports, but not in the Endpoints.
     const hasPorts = (service.spec.ports ?? []).length > 0
-    const subsets = buildSubsets(serviceSlices.filter(({ ports = [] }) => ports.length > 0 || !hasPorts))
+    const subsets = repackSubsets(
+      [...serviceSlices.map(sliceToSubset), ...buildNodelessSubsets(service, nodelessPods)].filter(
+        ({ ports = [] }) => ports.length > 0 || !hasPorts,
+      ),
+    )
     const metadata = { ...EMPTY_SYSTEM_METADATA, name, namespace, creationTimestamp, labels }
     return [
       {
@@ -65,26 +76,39 @@ function extractServiceLabels(labels: Labels = {}): Labels {
   return rest
 }
 
-function buildSubsets(slices: readonly EndpointSlice[]): readonly EndpointSubset[] {
-  const groups: { readonly ports: readonly EndpointPort[]; readonly slices: EndpointSlice[] }[] = []
-  for (const slice of slices) {
-    const { ports = [] } = slice
-    const group = groups.find((candidate) => deepEqual(candidate.ports, ports))
-    if (group === undefined) groups.push({ ports, slices: [slice] })
-    else group.slices.push(slice)
-  }
-  return groups.flatMap(({ ports, slices: groupSlices }) => {
-    const [addresses, notReadyAddresses] = [
-      collectAddresses(groupSlices, true),
-      collectAddresses(groupSlices, false),
-    ]
-    if (addresses.length + notReadyAddresses.length === 0) return []
+const sliceToSubset = ({ endpoints, ports = [] }: EndpointSlice): EndpointSubset =>
+  ({
+    addresses: collectAddresses(endpoints, true),
+    notReadyAddresses: collectAddresses(endpoints, false),
+    ports: ports.map(omitEmptyPortName),
+  }) as EndpointSubset
+
+/** Only the EndpointSlice controller skips a Pod whose Node doesn't exist, so the slices lack these addresses. */
+function buildNodelessSubsets(service: Service, nodelessPods: readonly Pod[]): readonly EndpointSubset[] {
+  const { selector, publishNotReadyAddresses } = service.spec
+  // With `publishNotReadyAddresses`, the slices keep such Pods too.
+  if (selector === undefined || publishNotReadyAddresses === true) return []
+  return nodelessPods.flatMap((pod) => {
+    const { namespace, name, uid, labels, deletionTimestamp } = pod.metadata
+    const { podIP: ip = '', phase, conditions } = pod.status
+    const isServing =
+      ip !== '' && deletionTimestamp === undefined && phase !== 'Succeeded' && phase !== 'Failed'
+    if (
+      !isServing ||
+      namespace !== service.metadata.namespace ||
+      !selectorMatches(selectorFromMap(selector), labels)
+    )
+      return []
+    const { nodeName, hostname, subdomain } = pod.spec
+    const address = {
+      ip,
+      ...(hostname !== undefined && subdomain === service.metadata.name ? { hostname } : {}),
+      nodeName,
+      targetRef: { kind: 'Pod', namespace, name, uid },
+    }
+    const field = findCondition(conditions, 'Ready')?.status === 'True' ? 'addresses' : 'notReadyAddresses'
     return [
-      {
-        ...(addresses.length === 0 ? {} : { addresses }),
-        ...(notReadyAddresses.length === 0 ? {} : { notReadyAddresses }),
-        ...(ports.length === 0 ? {} : { ports: ports.map(omitEmptyPortName) }),
-      } as EndpointSubset,
+      { [field]: [address], ports: getEndpointPorts(service, pod).map(omitEmptyPortName) } as EndpointSubset,
     ]
   })
 }
@@ -93,9 +117,11 @@ function omitEmptyPortName({ name = '', ...port }: EndpointPort): EndpointPort {
   return name === '' ? port : { name, ...port }
 }
 
-const collectAddresses = (slices: readonly EndpointSlice[], isReady: boolean): readonly EndpointAddress[] =>
-  slices
-    .flatMap(({ endpoints }) => endpoints)
+const collectAddresses = (
+  endpoints: EndpointSlice['endpoints'],
+  isReady: boolean,
+): readonly EndpointAddress[] =>
+  endpoints
     .filter(({ conditions }) => (conditions?.ready !== false) === isReady)
     // Endpoints objects can't represent terminating Pods.
     .filter(({ conditions }) => isReady || conditions?.terminating !== true)
@@ -107,7 +133,6 @@ const collectAddresses = (slices: readonly EndpointSlice[], isReady: boolean): r
         ...(targetRef === undefined ? {} : { targetRef }),
       })),
     )
-    .sort((a, b) => (a.ip < b.ip ? -1 : 1))
 
 /** Applies the subsets and labels of `desired`. Returns `current` itself if they already match. */
 export function withDesiredEndpoints(current: Endpoints, desired: Endpoints): Endpoints {

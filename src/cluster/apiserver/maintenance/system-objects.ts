@@ -8,7 +8,7 @@ import { getOwn } from '../../../simulator/json.ts'
 import type { Context } from '../../../simulator/process.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { APIService } from '../../api/groups/apiregistration.ts'
-import type { EndpointSlice, Endpoints, KubeObject, ObjectMeta, Service } from '../../api/objects.ts'
+import type { EndpointSlice, Endpoints, KubeObject, ObjectMeta, Pod, Service } from '../../api/objects.ts'
 import { callEtcdStore, step } from '../effects.ts'
 import { objectOf } from '../etcd/versioned.ts'
 import type { CustomResourceDefinition } from '../kinds/custom-resource-definition/definition.ts'
@@ -228,6 +228,7 @@ const DESIRED_BY_KIND: Readonly<Record<string, (state: ServerState) => DesiredOb
     objects: buildManagedEndpoints(
       listCached(state, 'services') as readonly Service[],
       listCached(state, 'endpointslices.discovery.k8s.io') as readonly EndpointSlice[],
+      listNodelessPods(state),
     ),
     isPrunable: (object) => {
       const services = getServedKind('services')
@@ -286,6 +287,13 @@ function listCached(state: ServerState, kind: string): readonly KubeObject[] {
   const objects: KubeObject[] = []
   forEachObjectWithPrefix(cacheOf(state, kind), '', (_key, item) => void objects.push(item))
   return objects
+}
+
+function listNodelessPods(state: ServerState): readonly Pod[] {
+  const nodeNames = new Set(listCached(state, 'nodes').map(({ metadata }) => metadata.name))
+  return (listCached(state, 'pods') as readonly Pod[]).filter(
+    ({ spec: { nodeName } }) => nodeName !== undefined && !nodeNames.has(nodeName),
+  )
 }
 
 const MAX_ATTEMPTS = 5

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { getEndpointPorts } from '../../api/endpoints/ports.ts'
 import type { Endpoint, EndpointSlice, Service } from '../../api/objects.ts'
 import { asResourceVersion, asUid } from '../../api/objects.ts'
 import { bootControllers } from '../testing/boot.ts'
 import { makeNode, makePod, makeService } from '../testing/builders.ts'
 import { Cluster } from '../testing/cluster.ts'
-import { belongsInEndpoints, getEndpointPorts, podEndpointsChanged, podToEndpoint } from './endpoints.ts'
+import { belongsInEndpoints, podEndpointsChanged, podToEndpoint } from './endpoints.ts'
 import { MAX_ENDPOINTS, planSlices } from './plan.ts'
 
 const SLICES = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'

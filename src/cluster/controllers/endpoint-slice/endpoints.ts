@@ -1,7 +1,7 @@
-// Converts a Pod to an endpoint of a Service. Models podToEndpoint, getEndpointPorts and podEndpointsChanged
-// in k8s.io/endpointslice.
+// Converts a Pod to an endpoint of a Service. Models podToEndpoint and podEndpointsChanged in
+// k8s.io/endpointslice.
 import { deepEqual } from '../../../simulator/json.ts'
-import type { Endpoint, EndpointPort, Pod, Service, ServicePort } from '../../api/objects.ts'
+import type { Endpoint, Pod, Service } from '../../api/objects.ts'
 import { isReady, isTerminal } from '../shared/pod-state.ts'
 
 const podAddress = (pod: Pod): string => pod.status.podIP ?? ''
@@ -38,34 +38,4 @@ export function podEndpointsChanged(oldPod: Pod, newPod: Pod): boolean {
     oldPod.spec.hostname !== newPod.spec.hostname ||
     !deepEqual(oldPod.metadata.labels, newPod.metadata.labels)
   )
-}
-
-export function getEndpointPorts(service: Service, pod: Pod): readonly EndpointPort[] {
-  const ports: EndpointPort[] = []
-  for (const port of service.spec.ports ?? []) {
-    const number = resolveTargetPort(port, pod)
-    if (number === undefined) continue
-    const { appProtocol } = port
-    const basePort = { name: port.name ?? '', port: number, protocol: port.protocol ?? 'TCP' }
-    ports.push((appProtocol === undefined ? basePort : { ...basePort, appProtocol }) as EndpointPort)
-  }
-  return ports
-}
-
-/** A named port is resolved per Pod, so the Pods of one Service can use different port numbers. */
-function resolveTargetPort(
-  { targetPort: target, port, protocol = 'TCP' }: ServicePort,
-  pod: Pod,
-): number | undefined {
-  if (target === undefined || target === '') return port
-  if (typeof target === 'number') return target
-  const { containers, initContainers = [] } = pod.spec
-  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')
-  for (const container of [...containers, ...sidecars]) {
-    for (const candidate of container.ports ?? []) {
-      if (candidate.name === target && (candidate.protocol ?? 'TCP') === protocol)
-        return candidate.containerPort
-    }
-  }
-  return undefined
 }

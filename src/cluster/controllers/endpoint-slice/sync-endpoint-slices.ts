@@ -4,6 +4,7 @@
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { all } from '../../../simulator/task.ts'
+import { getEndpointPorts } from '../../api/endpoints/ports.ts'
 import { SERVICE_NAME_LABEL, SLICE_CONTROLLER, SLICE_MANAGER_LABEL } from '../../api/labels.ts'
 import type {
   Endpoint,
@@ -24,7 +25,7 @@ import { failedWith, isNamespaceTerminating, recordEvent, requests } from '../..
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, memory } from '../shared/effects.ts'
 import { ADDRESSED_BY_LABEL, BY_SERVICE } from '../shared/informers.ts'
-import { belongsInEndpoints, getEndpointPorts, podToEndpoint } from './endpoints.ts'
+import { belongsInEndpoints, podToEndpoint } from './endpoints.ts'
 import type { Hints } from './hints.ts'
 import { computeTopologyHints, computeTrafficDistributionHints, hasAutoTopologyMode } from './hints.ts'
 import type { NewSlice, Plan, PortGroup } from './plan.ts'

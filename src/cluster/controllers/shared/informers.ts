@@ -81,8 +81,7 @@ export function selectorIndexValue({ metadata, spec }: Service): string | undefi
  */
 export function hasManualEndpoints(object: KubeObject): boolean {
   const service = object as Service
-  if (selectorIndexValue(service) !== undefined || service.spec.type === 'ExternalName') return false
-  return objectKey(service) !== 'default/kubernetes'
+  return Object.keys(service.spec.selector ?? {}).length === 0 && objectKey(service) !== 'default/kubernetes'
 }
 
 const bySelector = (object: KubeObject): readonly string[] => {
