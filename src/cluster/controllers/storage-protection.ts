@@ -5,6 +5,7 @@
 import type { Task } from '../../simulator/task.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'
+import { isControlledBy } from '../api/owner-references.ts'
 import type { ResourceRef } from '../api/resources.ts'
 import { PODS } from '../api/resources.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../api/volumes/objects.ts'
@@ -65,17 +66,14 @@ export const claimProtectionController: Controller = {
  * A terminated Pod counts as using the claim until the Pod is deleted. An unscheduled Pod doesn't count,
  * because the scheduler rejects Pods whose claim is being deleted.
  */
-function podUsesClaim(pod: Pod, { metadata: { namespace, name } }: PersistentVolumeClaim): boolean {
+function podUsesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  const { namespace, name } = claim.metadata
+  if (pod.metadata.namespace !== namespace || (pod.spec.nodeName ?? '') === '') return false
+  if (pod.spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name)) return true
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
-  // The Pod was stopped or force-deleted, and only finalizers keep it. Waiting for them could deadlock,
-  // because one may be waiting for the claim (podIsShutDown). Upstream exempts only ephemeral volumes.
+  // Only finalizers keep such a Pod. One of them may wait for its ephemeral claim, which would deadlock.
   const isShutDown = deletionTimestamp !== undefined && deletionGracePeriodSeconds === 0
-  return (
-    pod.metadata.namespace === namespace &&
-    (pod.spec.nodeName ?? '') !== '' &&
-    !isShutDown &&
-    getClaimNames(pod).includes(name)
-  )
+  return !isShutDown && isControlledBy(claim, pod) && getClaimNames(pod).includes(name)
 }
 
 export const volumeProtectionController: Controller = {

@@ -61,7 +61,6 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
     if (!result.ok) return `binding volumes: ${result.status.message ?? ''}`
     annotatedClaims.push(result.object)
   }
-  const keys = [...bindings.map(({ claim }) => claim), ...claimsToProvision].map(objectKey)
   for (let elapsedSeconds = 0; elapsedSeconds < BIND_TIMEOUT_SECONDS; elapsedSeconds++) {
     yield* sleep(POLL_INTERVAL_MICROS)
     const latestPod = yield* getCached(PODS, objectKey(pod))
@@ -70,7 +69,7 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
     for (const claim of annotatedClaims)
       if (yield* wasSelectedNodeReset(claim, node))
         return `binding volumes: provisioning failed for PVC "${claim.metadata.name}"`
-    const result = yield* checkBindings(keys, node)
+    const result = yield* checkBindings(plan)
     if ('error' in result) return `binding volumes: ${result.error}`
     if (result.allBound) return null
   }
@@ -79,16 +78,21 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
 
 type BindingProgress = { readonly allBound: boolean } | { readonly error: string }
 
-function* checkBindings(claimKeys: readonly string[], nodeName: string): Task<BindingProgress> {
+function* checkBindings({ node: nodeName, bindings, claimsToProvision }: VolumePlan): Task<BindingProgress> {
+  const node = yield* getCached(NODES, nodeName)
+  if (node === undefined) return { error: `failed to get node "${nodeName}": node "${nodeName}" not found` }
   let allBound = true
-  for (const key of claimKeys) {
+  for (const planned of [...bindings.map(({ claim }) => claim), ...claimsToProvision]) {
+    const key = objectKey(planned)
     const claim = yield* getCached(PERSISTENT_VOLUME_CLAIMS, key)
-    if (claim === undefined) return { error: `failed to get PVC "${key}" from cache` }
+    if (claim === undefined) {
+      const subject = claimsToProvision.includes(planned) ? 'provisioning pvc' : 'binding'
+      return { error: `failed to check ${subject}: persistentvolumeclaims "${key}" not found` }
+    }
     const isBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined
     const volume = isBound ? yield* getCached(PERSISTENT_VOLUMES, claim.spec.volumeName ?? '') : undefined
-    const node = yield* getCached(NODES, nodeName)
     if (volume === undefined) allBound = false
-    else if (node !== undefined && !isAccessibleFromNode(volume, node)) {
+    else if (!isAccessibleFromNode(volume, node)) {
       // The claim may have been bound on behalf of another Pod, on a different node.
       const error = `pv "${volume.metadata.name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`
       return { error }

@@ -10,10 +10,14 @@ import { isVolumeBoundToClaim, storageClassNameOf } from './objects.ts'
 
 const capacityOf = ({ spec }: PersistentVolume) => mustParseQuantity(spec.capacity?.storage ?? '0')
 
-function isLargeEnough(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
-  const requestedSize = mustParseQuantity(claim.spec.resources?.requests?.storage ?? '0')
-  return compareQuantities(capacityOf(volume), requestedSize) >= 0
-}
+const requestOf = ({ spec }: PersistentVolumeClaim) =>
+  mustParseQuantity(spec.resources?.requests?.storage ?? '0')
+
+export const compareClaimSizes = (a: PersistentVolumeClaim, b: PersistentVolumeClaim): number =>
+  compareQuantities(requestOf(a), requestOf(b))
+
+const isLargeEnough = (volume: PersistentVolume, claim: PersistentVolumeClaim): boolean =>
+  compareQuantities(capacityOf(volume), requestOf(claim)) >= 0
 
 const volumeModeOf = ({ spec }: PersistentVolume | PersistentVolumeClaim): string =>
   spec.volumeMode ?? 'Filesystem'
@@ -41,6 +45,8 @@ export function checkVolumeSatisfiesClaim(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): string | null {
+  const { name, deletionTimestamp } = volume.metadata
+  if (deletionTimestamp !== undefined) return `the volume is marked for deletion "${name}"`
   if (!isLargeEnough(volume, claim)) return 'requested PV is too small'
   if (storageClassNameOf(volume) !== storageClassNameOf(claim)) return 'storageClassName does not match'
   if (volumeModeOf(volume) !== volumeModeOf(claim)) return 'incompatible volumeMode'

@@ -14,6 +14,14 @@ export const REVISION_HASH_LABEL = 'controller-revision-hash'
 export const revisionHashOf = ({ metadata }: KubeObject): string | undefined =>
   metadata.labels?.[REVISION_HASH_LABEL]
 
+const GENERATION_LABEL = 'pod-template-generation'
+
+const templateGenerationOf = ({ metadata }: DaemonSet): string =>
+  metadata.annotations?.[TEMPLATE_GENERATION] ?? '1'
+
+export const hasCurrentGeneration = ({ metadata }: Pod, daemonSet: DaemonSet): boolean =>
+  metadata.labels?.[GENERATION_LABEL] === templateGenerationOf(daemonSet)
+
 const buildTolerations = (effect: string, ...names: readonly string[]): readonly Toleration[] =>
   names.map((name) => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
 
@@ -84,7 +92,7 @@ export function buildDaemonPod(daemonSet: DaemonSet, node: string, hash: string)
   }
   return podFromTemplate(daemonSet, template, {
     labels: {
-      'pod-template-generation': daemonSet.metadata.annotations?.[TEMPLATE_GENERATION] ?? '1',
+      [GENERATION_LABEL]: templateGenerationOf(daemonSet),
       [REVISION_HASH_LABEL]: hash,
     },
     spec: {

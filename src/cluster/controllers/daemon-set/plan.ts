@@ -5,13 +5,13 @@ import type { DaemonSet } from '../../api/groups/apps.ts'
 import type { Node, Pod } from '../../api/objects.ts'
 import type { DaemonDeletionReason } from '../shared/controller-facts.ts'
 import { isReady, isTerminal, microsUntilAvailable } from '../shared/pod-state.ts'
-import { createPlacementCheck, getTargetNodeName, revisionHashOf } from './placement.ts'
+import { createPlacementCheck, getTargetNodeName, hasCurrentGeneration, revisionHashOf } from './placement.ts'
 
 export interface DaemonSetSnapshot {
   readonly daemonSet: DaemonSet
   readonly nodes: readonly Node[]
   /**
-   * The Pods on each node, including terminating ones. Bound Pods come before unscheduled ones, and each
+   * The Pods on each node, including terminating ones until they have stopped. Bound Pods come before unscheduled ones, and each
    * group is sorted oldest first.
    */
   readonly pods: ReadonlyMap<string, readonly Pod[]>
@@ -41,7 +41,8 @@ export function groupPodsByNode(pods: readonly Pod[]): ReadonlyMap<string, reado
   const podsByNode = new Map<string, Pod[]>()
   for (const pod of pods) {
     const node = getTargetNodeName(pod)
-    if (node === undefined) continue
+    // A finalizer may keep a stopped Pod forever, so it doesn't delay its replacement.
+    if (node === undefined || (isTerminal(pod) && !isNotTerminating(pod))) continue
     const nodePods = podsByNode.get(node)
     if (nodePods === undefined) podsByNode.set(node, [pod])
     else nodePods.push(pod)
@@ -52,7 +53,9 @@ export function groupPodsByNode(pods: readonly Pod[]): ReadonlyMap<string, reado
 
 const isNotTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp === undefined
 
-export const isPodUpdated = (pod: Pod, hash: string): boolean => revisionHashOf(pod) === hash
+/** Either label suffices, so a new hash without a new template generation starts no rollout. */
+export const isPodUpdated = (pod: Pod, { daemonSet, hash }: DaemonSetSnapshot): boolean =>
+  revisionHashOf(pod) === hash || hasCurrentGeneration(pod, daemonSet)
 
 export const isAvailable = (
   pod: Pod,
@@ -69,16 +72,14 @@ export function planNextStep(snapshot: DaemonSetSnapshot): Plan {
 }
 
 /** Returns why `planNextStep` deletes this Pod. */
-export function getDeletionReason(
-  pod: Pod,
-  { daemonSet, nodes, hash }: DaemonSetSnapshot,
-): DaemonDeletionReason {
+export function getDeletionReason(pod: Pod, snapshot: DaemonSetSnapshot): DaemonDeletionReason {
+  const { daemonSet, nodes } = snapshot
   const nodeName = getTargetNodeName(pod)
   const node = nodes.find(({ metadata }) => metadata.name === nodeName)
   if (node === undefined || !createPlacementCheck(daemonSet)(node).shouldContinueRunning) return 'ineligible'
   if (isTerminal(pod)) return 'terminated'
   const isRolling = daemonSet.spec.updateStrategy?.type === 'RollingUpdate'
-  return isRolling && !isPodUpdated(pod, hash) ? 'update' : 'duplicate'
+  return isRolling && !isPodUpdated(pod, snapshot) ? 'update' : 'duplicate'
 }
 
 /** Plans one Pod on each node that should have one, and none elsewhere. */
@@ -117,8 +118,8 @@ function planPlacement(snapshot: DaemonSetSnapshot): Plan {
 function findExcessPods(running: readonly Pod[], snapshot: DaemonSetSnapshot): readonly Pod[] {
   if (running.length <= 1) return []
   if (computeUpdateLimits(snapshot).surge === 0) return running.slice(1)
-  const newPod = running.find((pod) => isPodUpdated(pod, snapshot.hash))
-  const oldPod = running.find((pod) => !isPodUpdated(pod, snapshot.hash))
+  const newPod = running.find((pod) => revisionHashOf(pod) === snapshot.hash)
+  const oldPod = running.find((pod) => revisionHashOf(pod) !== snapshot.hash)
   const duplicates = running.filter((pod) => pod !== newPod && pod !== oldPod)
   const canDeleteOld =
     newPod !== undefined && oldPod !== undefined && (!isReady(oldPod) || isAvailable(newPod, snapshot))
@@ -142,6 +143,8 @@ function computeUpdateLimits({ daemonSet, nodes }: DaemonSetSnapshot): {
 /** A node's progress in a rolling update, ignoring terminating Pods. Models findUpdatedPodsOnNode. */
 interface NodeUpdate {
   readonly nodeName: string
+  /** False if the node may keep its Pod, but gets no new one. */
+  readonly shouldRun: boolean
   readonly oldPod: Pod | undefined
   readonly newPod: Pod | undefined
 }
@@ -150,15 +153,17 @@ interface NodeUpdate {
  * Lists the nodes that have a Pod or should have one. Once `planPlacement` has nothing to delete, a node has
  * at most one Pod, or with `maxSurge`, a ready old Pod and a new one that isn't available yet.
  */
-function listNodeUpdates({ daemonSet, nodes, pods, hash }: DaemonSetSnapshot): readonly NodeUpdate[] {
+function listNodeUpdates(snapshot: DaemonSetSnapshot): readonly NodeUpdate[] {
+  const { daemonSet, nodes, pods } = snapshot
   const checkPlacement = createPlacementCheck(daemonSet)
   return nodes.flatMap((node) => {
     const nodeName = node.metadata.name
     const nodePods = (pods.get(nodeName) ?? []).filter(isNotTerminating)
-    if (nodePods.length === 0 && !checkPlacement(node).shouldRun) return []
-    const oldPod = nodePods.find((pod) => !isPodUpdated(pod, hash))
-    const newPod = nodePods.find((pod) => isPodUpdated(pod, hash))
-    return [{ nodeName, oldPod, newPod }]
+    const { shouldRun } = checkPlacement(node)
+    if (nodePods.length === 0 && !shouldRun) return []
+    const oldPod = nodePods.find((pod) => !isPodUpdated(pod, snapshot))
+    const newPod = nodePods.find((pod) => isPodUpdated(pod, snapshot))
+    return [{ nodeName, shouldRun, oldPod, newPod }]
   })
 }
 
@@ -186,13 +191,36 @@ function planUpdateWithoutSurge(snapshot: DaemonSetSnapshot, maxUnavailable: num
 function planUpdateWithSurge(snapshot: DaemonSetSnapshot, maxSurge: number): Plan {
   const unavailableNodes: string[] = []
   const candidates: string[] = []
+  const updates = listNodeUpdates(snapshot)
   let surgeCount = 0
-  for (const { nodeName, oldPod, newPod } of listNodeUpdates(snapshot)) {
+  for (const { nodeName, shouldRun, oldPod, newPod } of updates) {
     if (oldPod === undefined) continue
     if (newPod !== undefined) surgeCount++
+    else if (!shouldRun) continue
     else if (isAvailable(oldPod, snapshot)) candidates.push(nodeName)
     else unavailableNodes.push(nodeName)
   }
   const budget = Math.max(0, maxSurge - surgeCount)
-  return { nodesNeedingPods: [...unavailableNodes, ...candidates.slice(0, budget)], podsToDelete: [] }
+  return {
+    nodesNeedingPods: [...unavailableNodes, ...candidates.slice(0, budget)],
+    podsToDelete: findSunsetPods(updates, snapshot),
+  }
+}
+
+/**
+ * Returns the old Pods to delete from nodes that get no new one. An available Pod goes only while more Pods are
+ * available than desired, because `maxSurge` promises full availability.
+ */
+function findSunsetPods(updates: readonly NodeUpdate[], snapshot: DaemonSetSnapshot): readonly Pod[] {
+  const listAvailable = (pods: readonly Pod[]): readonly Pod[] =>
+    pods.filter((pod) => isAvailable(pod, snapshot))
+  const sunsetPods = updates.flatMap(({ shouldRun, oldPod, newPod }) =>
+    shouldRun || newPod !== undefined ? [] : (oldPod ?? []),
+  )
+  const availableCount = listAvailable(updates.flatMap(({ oldPod, newPod }) => oldPod ?? newPod ?? [])).length
+  const surplus = Math.max(0, availableCount - updates.filter(({ shouldRun }) => shouldRun).length)
+  return [
+    ...sunsetPods.filter((pod) => !isAvailable(pod, snapshot)),
+    ...listAvailable(sunsetPods).slice(0, surplus),
+  ]
 }

@@ -151,13 +151,13 @@ function calculateStatus(
   expectationsSatisfied: boolean,
   collisionCount: number | undefined,
 ): DaemonSetStatus {
-  const { daemonSet, nodes, pods, hash } = snapshot
+  const { daemonSet, nodes, pods } = snapshot
   const checkPlacement = createPlacementCheck(daemonSet)
   const eligibleNodes = nodes.filter((node) => checkPlacement(node).shouldRun)
   // The status counts nodes, so during a surge only the older of a node's two Pods is considered.
   const scheduledPods = eligibleNodes.flatMap(({ metadata }) => pods.get(metadata.name)?.[0] ?? [])
   const available = scheduledPods.filter((pod) => isAvailable(pod, snapshot)).length
-  const updated = scheduledPods.filter((pod) => isPodUpdated(pod, hash)).length
+  const updated = scheduledPods.filter((pod) => isPodUpdated(pod, snapshot)).length
   const misscheduledNodes = nodes.filter(
     (node) => !checkPlacement(node).shouldRun && pods.has(node.metadata.name),
   )

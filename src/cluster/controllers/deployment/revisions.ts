@@ -14,6 +14,7 @@ import {
 export const REVISION = 'deployment.kubernetes.io/revision'
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history'
 const HISTORY_LIMIT_CHARACTERS = 2000
+const MAX_NAME_LENGTH = 253
 
 /** Annotations that a ReplicaSet doesn't copy from its Deployment. */
 const ANNOTATIONS_TO_SKIP: ReadonlySet<string> = new Set([
@@ -113,7 +114,7 @@ export function buildNewReplicaSet(
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: {
-      name: `${name}-${hash}`,
+      name: `${name.slice(0, MAX_NAME_LENGTH - hash.length - 1)}-${hash}`,
       namespace,
       labels,
       annotations: {

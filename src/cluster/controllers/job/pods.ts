@@ -9,7 +9,7 @@ import { objectKey } from '../../api/objects.ts'
 import type { JobDeletionReason } from '../shared/controller-facts.ts'
 import { enqueue, explain } from '../shared/effects.ts'
 import { isReady } from '../shared/pod-state.ts'
-import { getPodsToDelete } from '../workload/deletion-order.ts'
+import { getJobPodsToDelete } from '../workload/deletion-order.ts'
 import { BURST_REPLICAS, createPods, deletePods, podFromTemplate } from '../workload/pods.ts'
 import type { BackoffRecord } from './backoff.ts'
 import { getFinishedTime, getRemainingBackoff } from './backoff.ts'
@@ -70,7 +70,7 @@ export function* manageJob(
   const { completions } = job.spec
   const wantActive = getDesiredActiveCount(progress)
   const surplus = active.length - wantActive
-  const podsToDelete = activePodsForRemoval(progress, surplus, now).slice(0, BURST_REPLICAS)
+  const podsToDelete = activePodsForRemoval(progress, surplus).slice(0, BURST_REPLICAS)
   // A sync either deletes or creates Pods. If an Indexed Job needs both, the next sync creates them.
   if (podsToDelete.length > 0) {
     yield* explain({
@@ -120,7 +120,7 @@ const listPodsInProgress = ({ job, active, terminating }: JobProgress): readonly
  * Selects the active Pods to delete: those with an invalid or duplicate completion index, plus as many others
  * as are needed to reach `minCount`.
  */
-function activePodsForRemoval({ job, active }: JobProgress, minCount: number, now: number): readonly Pod[] {
+function activePodsForRemoval({ job, active }: JobProgress, minCount: number): readonly Pod[] {
   const removed: Pod[] = []
   const podsByIndex = new Map<number, Pod>()
   if (isIndexed(job)) {
@@ -130,7 +130,7 @@ function activePodsForRemoval({ job, active }: JobProgress, minCount: number, no
       if (!hasValidIndex(pod, job)) removed.push(pod)
       else if (duplicate === undefined) podsByIndex.set(index, pod)
       else {
-        const [podToRemove = pod] = getPodsToDelete([duplicate, pod], [], 1, now)
+        const [podToRemove = pod] = getJobPodsToDelete([duplicate, pod], 1)
         removed.push(podToRemove)
         podsByIndex.set(index, podToRemove === pod ? duplicate : pod)
       }
@@ -138,9 +138,7 @@ function activePodsForRemoval({ job, active }: JobProgress, minCount: number, no
   }
   const candidates = isIndexed(job) ? [...podsByIndex.values()] : active
   const additionalCount = minCount - removed.length
-  return additionalCount > 0
-    ? [...removed, ...getPodsToDelete(candidates, [], additionalCount, now)]
-    : removed
+  return additionalCount > 0 ? [...removed, ...getJobPodsToDelete(candidates, additionalCount)] : removed
 }
 
 interface CreationPlan {

@@ -1,6 +1,6 @@
 // Detects nodes that have stopped sending heartbeats, updates their conditions, and taints them with
-// NoSchedule and then NoExecute. Models pkg/controller/nodelifecycle. Unlike upstream, it doesn't reconcile
-// labels, or mark a Pod as not ready if the Pod is bound to a node that is already not ready.
+// NoSchedule and then NoExecute. Models pkg/controller/nodelifecycle. Unlike upstream, it doesn't mark
+// a Pod as not ready if the Pod is bound to a node that is already not ready.
 
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { CowMap } from '../../../simulator/collections/cow-map.ts'
@@ -17,6 +17,7 @@ import { readyCondition } from '../shared/pod-state.ts'
 import { getReadyStatus, isGracePeriodOver, MONITOR_PERIOD_MICROS, withUnknownConditions } from './health.ts'
 import type { HealthScanResult, NodeHealth } from './health-scan.ts'
 import { findNodeHealth, LEASE_NAMESPACE, scanAllNodes, scanChangedNodes } from './health-scan.ts'
+import { findOutdatedLabels, syncNodeLabels } from './labels.ts'
 import {
   diffNoScheduleTaints,
   hasEvictionTaint,
@@ -41,10 +42,11 @@ const EVICTION_PERIOD_MICROS = 100_000
 const STATUS_ATTEMPTS = 5
 const STATUS_RETRY_MICROS = 20_000
 
-/** The queue key prefixes for `syncHealth`, `syncNoExecuteTaints` and `syncNoScheduleTaints`. */
+/** The queue key prefixes for `syncHealth`, `syncNoExecuteTaints`, `syncNoScheduleTaints` and `syncNodeLabels`. */
 const HEALTH_PREFIX = 'health/'
 const EVICTION_PREFIX = 'eviction/'
 const CONDITIONS_PREFIX = 'conditions/'
+const LABELS_PREFIX = 'labels/'
 
 /** The memory key for the `NodeHealth` list of the last scan. */
 const NODE_HEALTHS_KEY = 'healths'
@@ -68,11 +70,13 @@ export const nodeLifecycleController: Controller = {
     if (ref !== NODES || type === 'delete') return
     const { add, remove } = diffNoScheduleTaints(object as Node)
     if (add.length + remove.length > 0) tools.enqueue(CONDITIONS_PREFIX + objectKey(object))
+    if (findOutdatedLabels(object as Node).length > 0) tools.enqueue(LABELS_PREFIX + objectKey(object))
   },
   tick: { everyMicros: MONITOR_PERIOD_MICROS, scan },
   sync(key) {
     const name = key.slice(key.indexOf('/') + 1)
     if (key.startsWith(HEALTH_PREFIX)) return syncHealth(name)
+    if (key.startsWith(LABELS_PREFIX)) return syncNodeLabels(name)
     return key.startsWith(EVICTION_PREFIX) ? syncNoExecuteTaints(name) : syncNoScheduleTaints(name)
   },
 }

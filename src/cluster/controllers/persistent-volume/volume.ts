@@ -13,6 +13,7 @@ import {
 } from '../../api/volumes/objects.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
+import type { StorageFact } from '../shared/controller-facts.ts'
 import { cache, explain } from '../shared/effects.ts'
 import { toSyncResult, updateVolumePhase } from './writes.ts'
 
@@ -38,21 +39,26 @@ export function* syncVolume(name: string): Task<SyncResult> {
     if (!fresh.ok && !failedWith(fresh, 'NotFound')) return toSyncResult(fresh)
     claim = fresh.ok ? fresh.object : undefined
   }
-  if (claim?.metadata.uid !== claimRef.uid) return yield* reclaimVolume(volume, claimKey)
+  if (claim?.metadata.uid !== claimRef.uid) {
+    const { persistentVolumeReclaimPolicy: policy = 'Retain' } = volume.spec
+    return yield* reclaimVolume(volume, { action: 'release-volume', claim: claimKey, volume: name, policy })
+  }
   const { volumeName = '' } = claim?.spec ?? {}
   // `syncClaim` completes the binding.
   if (volumeName === '') return undefined
   if (volumeName === name) return toSyncResult(yield* updateVolumePhase(volume, 'Bound'))
-  return yield* unbindVolume(volume, volumeName)
+  const isProvisioned = volume.metadata.annotations?.[PROVISIONED_BY] !== undefined
+  return isProvisioned && volume.spec.persistentVolumeReclaimPolicy === 'Delete'
+    ? yield* reclaimVolume(volume, { action: 'release-unused-volume', volume: name, other: volumeName })
+    : yield* unbindVolume(volume, volumeName)
 }
 
-function* reclaimVolume(volume: PersistentVolume, claimKey: string): Task<SyncResult> {
-  const { name } = volume.metadata
+function* reclaimVolume(volume: PersistentVolume, reason: StorageFact): Task<SyncResult> {
   const { persistentVolumeReclaimPolicy: policy = 'Retain' } = volume.spec
   let released = volume
   // Keep the Failed phase, so that the user can still see why an earlier attempt failed.
   if (!isReleasedOrFailed(volume)) {
-    yield* explain({ action: 'release-volume', claim: claimKey, volume: name, policy })
+    yield* explain(reason)
     const result = yield* updateVolumePhase(volume, 'Released')
     if (!result.ok) return toSyncResult(result)
     released = result.object

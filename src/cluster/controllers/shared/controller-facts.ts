@@ -118,6 +118,7 @@ export type WorkloadFact =
       readonly name: string
       readonly ownerKind: string
     }
+  | { readonly action: 'add-claim-volumes'; readonly pod: string }
   | { readonly action: 'restore-pod-label'; readonly pod: string }
 
 /** `unneeded` covers Pods beyond the remaining completions, and those with an invalid or duplicate index. */
@@ -232,6 +233,7 @@ export type NodeFact =
    * the nodes and stops evicting.
    */
   | { readonly action: 'untaint-node'; readonly node: string; readonly allDark: boolean }
+  | { readonly action: 'copy-node-labels'; readonly node: string }
   | { readonly action: 'match-taints-to-conditions'; readonly node: string; readonly changes: string }
   | { readonly action: 'mark-pod-not-ready'; readonly pod: string }
   | { readonly action: 'evict-pod'; readonly pod: string }
@@ -276,6 +278,7 @@ export type StorageFact =
       readonly policy: string
     }
   /** `other` is the volume that the claim was bound to instead. */
+  | { readonly action: 'release-unused-volume'; readonly volume: string; readonly other: string }
   | { readonly action: 'unbind-volume'; readonly volume: string; readonly other: string }
   | { readonly action: 'recycle-volume'; readonly volume: string }
   | { readonly action: 'delete-volume'; readonly volume: string }

@@ -8,10 +8,11 @@ import type { StatefulSet } from '../../api/groups/apps.ts'
 import type { KubeObject, OwnerReference, Pod } from '../../api/objects.ts'
 import { buildObjectKey } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
+import { PODS } from '../../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import { cache, explain } from '../shared/effects.ts'
-import { ordinalOf } from './identity.ts'
+import { ordinalOf, withClaimVolumes } from './identity.ts'
 
 type ClaimTemplate = NonNullable<StatefulSet['spec']['volumeClaimTemplates']>[number]
 
@@ -61,6 +62,25 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
     return `failed to create PVC ${claim}: ${error}`
   }
   return null
+}
+
+/**
+ * Creates an adopted Pod's claims and tries to add their volumes, which the apiserver refuses because a Pod's
+ * volumes are immutable. Returns the error, or null. Models UpdateStatefulPod.
+ */
+export function* updatePodStorage(set: StatefulSet, pod: Pod): Task<string | null> {
+  const { name } = pod.metadata
+  let error = yield* createClaims(set, name)
+  if (error === null) {
+    const volumes = withClaimVolumes(set, name, pod.spec.volumes)
+    yield* explain({ action: 'add-claim-volumes', pod: name })
+    const result = yield* api.update(PODS, { ...pod, spec: { ...pod.spec, volumes } })
+    if (result.ok) return null
+    error = result.status.message ?? 'update failed'
+  }
+  const message = `update Pod ${name} in StatefulSet ${set.metadata.name} failed error: ${error}`
+  yield* recordEvent({ object: set, type: 'Warning', reason: 'FailedUpdate', message })
+  return error
 }
 
 /**

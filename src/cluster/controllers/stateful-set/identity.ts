@@ -28,23 +28,40 @@ function extractTemplate({ data }: ControllerRevision): PodTemplateSpec {
   return podTemplate
 }
 
+type Volumes = NonNullable<Pod['spec']['volumes']>
+
+const listClaimVolumes = ({ spec }: StatefulSet, pod: string) =>
+  (spec.volumeClaimTemplates ?? []).map(({ metadata: { name = '' } = {} }) => ({
+    name,
+    persistentVolumeClaim: { claimName: `${name}-${pod}` },
+  }))
+
+/** Adds a volume for each claim template, which replaces a volume of the same name. */
+export function withClaimVolumes(set: StatefulSet, pod: string, volumes: Volumes = []): Volumes {
+  const claimVolumes = listClaimVolumes(set, pod)
+  return [
+    ...claimVolumes,
+    ...volumes.filter(({ name }) => claimVolumes.every((claim) => claim.name !== name)),
+  ]
+}
+
+/** False for an adopted Pod that doesn't mount all of its claims. */
+export const storageMatches = (set: StatefulSet, { metadata, spec }: Pod): boolean =>
+  listClaimVolumes(set, metadata.name).every(({ name, persistentVolumeClaim: { claimName } }) =>
+    spec.volumes?.some(
+      (volume) => volume.name === name && volume.persistentVolumeClaim?.claimName === claimName,
+    ),
+  )
+
 export function newStatefulSetPod(
   set: StatefulSet,
   revision: ControllerRevision,
   ordinal: number,
 ): Draft<Pod> {
-  const { volumeClaimTemplates = [], serviceName = '' } = set.spec
+  const { serviceName = '' } = set.spec
   const name = `${set.metadata.name}-${ordinal}`
   const template = extractTemplate(revision)
-  const claims = volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? '')
-  // A claim template replaces a volume of the same name in the Pod template.
-  const volumes = [
-    ...claims.map((claim) => ({
-      name: claim,
-      persistentVolumeClaim: { claimName: `${claim}-${name}` },
-    })),
-    ...(template.spec?.volumes ?? []).filter((volume) => !claims.includes(volume.name)),
-  ]
+  const volumes = withClaimVolumes(set, name, template.spec?.volumes)
   return podFromTemplate(set, template, {
     name,
     labels: {

@@ -6,7 +6,7 @@ import type { StatefulSet } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { OrdinalDeletionReason } from '../shared/controller-facts.ts'
 import { isTerminal, microsUntilAvailable } from '../shared/pod-state.ts'
-import { ordinalOf, revisionOf } from './identity.ts'
+import { ordinalOf, revisionOf, storageMatches } from './identity.ts'
 
 export interface SyncInput {
   readonly set: StatefulSet
@@ -23,6 +23,8 @@ export interface SyncInput {
 export interface Plan {
   readonly create: readonly number[]
   readonly remove: readonly Pod[]
+  /** An adopted Pod that lacks a claim's volume. It blocks the higher ordinals until it is deleted. */
+  readonly repair?: Pod
   readonly waiting?: { readonly waitsFor: string; readonly until: 'ready' | 'gone' }
 }
 
@@ -75,7 +77,9 @@ function assignSlots({ set, pods }: SyncInput): ReplicaSlots {
 
 export function planNextStep(input: SyncInput): Plan {
   const slots = assignSlots(input)
-  const scalingPlan = isOrdered(input.set) ? planOrderedScaling(slots, input) : planParallelScaling(slots)
+  const scalingPlan = isOrdered(input.set)
+    ? planOrderedScaling(slots, input)
+    : planParallelScaling(slots, input)
   // Scaling comes first. With OrderedReady, a Pod that never becomes ready therefore blocks even the update
   // that would repair it, and has to be deleted by hand.
   return scalingPlan ?? planUpdate(slots, input)
@@ -112,6 +116,7 @@ function planOrderedScaling(
     if (isTerminal(pod) && !isBeingDeleted(pod)) return remove(pod)
     const wait = planWait(pod, input)
     if (wait !== null) return wait
+    if (!storageMatches(input.set, pod)) return { ...NO_ACTION, repair: pod }
   }
   const [highest, ...lower] = condemned
   if (highest === undefined) return null
@@ -123,12 +128,27 @@ function planOrderedScaling(
 }
 
 /** Scales all Pods at once. Returns null if there is nothing to create or delete. */
-function planParallelScaling({ replicas, startOrdinal, condemned }: ReplicaSlots): Plan | null {
-  const missingOrdinals = replicas.flatMap((pod, index) => (pod === undefined ? [startOrdinal + index] : []))
+function planParallelScaling(
+  { replicas, startOrdinal, condemned }: ReplicaSlots,
+  { set }: SyncInput,
+): Plan | null {
+  const repair = replicas.find((pod) => pod !== undefined && !isTerminal(pod) && !storageMatches(set, pod))
+  const reached = repair === undefined ? replicas : replicas.slice(0, findBatchEnd(replicas.indexOf(repair)))
+  const missingOrdinals = reached.flatMap((pod, index) => (pod === undefined ? [startOrdinal + index] : []))
   if (missingOrdinals.length > 0) return create(...missingOrdinals)
-  const terminalPods = replicas.filter((pod) => pod !== undefined).filter(isTerminal)
-  const podsToRemove = [...terminalPods, ...condemned].filter((pod) => !isBeingDeleted(pod))
-  return podsToRemove.length === 0 ? null : remove(...podsToRemove)
+  const terminalPods = reached.filter((pod) => pod !== undefined).filter(isTerminal)
+  const podsToRemove = [...terminalPods, ...(repair === undefined ? condemned : [])].filter(
+    (pod) => !isBeingDeleted(pod),
+  )
+  if (podsToRemove.length > 0) return remove(...podsToRemove)
+  return repair === undefined ? null : { ...NO_ACTION, repair }
+}
+
+/** Upstream processes replicas in batches of 1, 2, 4 and so on, and stops after a batch with an error. */
+function findBatchEnd(index: number): number {
+  let end = 1
+  while (end <= index) end = 2 * end + 1
+  return end
 }
 
 /** Deletes the outdated Pod with the highest ordinal, once all higher ordinals are updated and available. */

@@ -22,7 +22,7 @@ import { BURST_REPLICAS, createPods, deletePods } from '../workload/pods.ts'
 import type { RevisionHistory } from '../workload/revisions.ts'
 import { syncHistory, trimHistory } from '../workload/revisions.ts'
 import { writeStatus } from '../workload/status.ts'
-import { createClaims, updateClaimOwners } from './claims.ts'
+import { createClaims, updateClaimOwners, updatePodStorage } from './claims.ts'
 import { newStatefulSetPod, ordinalOf, POD_NAME_LABEL, revisionOf } from './identity.ts'
 import type { Plan, SyncInput } from './plan.ts'
 import { getDeletionReason, isAvailable, isBeingDeleted, listPendingPods, planNextStep } from './plan.ts'
@@ -76,8 +76,9 @@ function* syncPodsAndClaims(
   // Deleting a Pod while its claims have the wrong owner would break the retention policy.
   const failure =
     ownerError === null ? yield* executePlan(plan, input, currentRevision, updateRevision) : null
+  const storageError = plan.repair === undefined ? null : yield* updatePodStorage(input.set, plan.repair)
   const labelError = yield* restorePodNameLabels(input.pods)
-  return claimError ?? ownerError ?? failure?.message ?? labelError
+  return claimError ?? ownerError ?? failure?.message ?? storageError ?? labelError
 }
 
 function* executePlan(

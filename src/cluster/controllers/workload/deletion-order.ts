@@ -1,5 +1,5 @@
-// Ranks a workload's Pods for deletion during a scale-down. Models ActivePodsWithRanks in
-// pkg/controller/controller_utils.go, including the logarithmic comparison of ages.
+// Ranks a workload's Pods for deletion during a scale-down. Models ActivePodsWithRanks and ActivePods in
+// pkg/controller/controller_utils.go.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { getOwn } from '../../../simulator/json.ts'
@@ -32,32 +32,47 @@ export function getPodsToDelete(
 
 /** Sorts first the Pod whose loss matters least. The first criterion that differs decides. */
 function compare(a: Pod, b: Pod, countRelatedOnNode: (pod: Pod) => number, now: number): number {
-  const byState =
-    assignmentRank(a) - assignmentRank(b) ||
-    phaseRank(a) - phaseRank(b) ||
-    Number(isReady(a)) - Number(isReady(b)) ||
+  return (
+    compareStates(a, b) ||
     deletionCost(a) - deletionCost(b) ||
-    countRelatedOnNode(b) - countRelatedOnNode(a)
-  if (byState !== 0) return byState
+    countRelatedOnNode(b) - countRelatedOnNode(a) ||
+    compareHistories(a, b, (sinceA, sinceB) => compareAges(sinceA, sinceB, now))
+  )
+}
+
+/** Returns the `count` Pods that a Job deletes. It ignores the deletion cost, and compares ages exactly. */
+export const getJobPodsToDelete = (pods: readonly Pod[], count: number): readonly Pod[] =>
+  count >= pods.length
+    ? pods
+    : [...pods]
+        .sort((a, b) => compareStates(a, b) || compareHistories(a, b, (sinceA, sinceB) => sinceB - sinceA))
+        .slice(0, count)
+
+const compareStates = (a: Pod, b: Pod): number =>
+  assignmentRank(a) - assignmentRank(b) ||
+  phaseRank(a) - phaseRank(b) ||
+  Number(isReady(a)) - Number(isReady(b))
+
+/** Compares how long the Pods have been ready, then their restarts, and then their ages. UIDs break ties. */
+function compareHistories(a: Pod, b: Pod, compareTimes: (sinceA: number, sinceB: number) => number): number {
   const [readyA, readyB] = [readySince(a), readySince(b)]
   if (readyA !== readyB) {
     // Both Pods are ready. A Pod without a transition time counts as younger.
     if (readyA === undefined || readyB === undefined) return readyA === undefined ? -1 : 1
-    return compareAges(readyA, readyB, a, b, now)
+    return compareTimes(readyA, readyB) || byUid(a, b)
   }
   const byRestarts =
     maxContainerRestarts(b) - maxContainerRestarts(a) || maxSidecarRestarts(b) - maxSidecarRestarts(a)
   if (byRestarts !== 0) return byRestarts
-  const [createdA, createdB] = [createdAt(a), createdAt(b)]
-  return createdA === createdB ? byUid(a, b) : compareAges(createdA, createdB, a, b, now)
+  return compareTimes(createdAt(a), createdAt(b)) || byUid(a, b)
 }
 
 /**
  * Sorts younger Pods first. Ages in the same power-of-two bucket are ordered by UID, which is effectively
  * random. Always deleting the youngest would empty the node or zone that was added last.
  */
-function compareAges(sinceA: number, sinceB: number, a: Pod, b: Pod, now: number): number {
-  return log2Age(now - sinceA) - log2Age(now - sinceB) || byUid(a, b)
+function compareAges(sinceA: number, sinceB: number, now: number): number {
+  return log2Age(now - sinceA) - log2Age(now - sinceB)
 }
 
 /** Returns floor(log2(age in nanoseconds)), or -1 if the age is not positive. */

@@ -4,9 +4,15 @@
 // capacity-based scoring.
 
 import type { Node, Pod } from '../../api/objects.ts'
-import { buildObjectKey } from '../../api/objects.ts'
+import { buildObjectKey, objectKey } from '../../api/objects.ts'
+import { isControlledBy } from '../../api/owner-references.ts'
 import { getImpliedClass } from '../../api/volumes/disks.ts'
-import { allowsNode, findMatchingVolume, isAccessibleFromNode } from '../../api/volumes/matching.ts'
+import {
+  allowsNode,
+  compareClaimSizes,
+  findMatchingVolume,
+  isAccessibleFromNode,
+} from '../../api/volumes/matching.ts'
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -37,26 +43,25 @@ const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
 
 interface PodVolumeClaims {
   readonly boundClaims: readonly PersistentVolumeClaim[]
-  /** Unbound WaitForFirstConsumer claims, which are bound once the Pod's node is selected. */
+  /** Unbound WaitForFirstConsumer claims, which are bound once the Pod's node is selected. The smallest is first. */
   readonly delayedClaims: readonly PersistentVolumeClaim[]
   readonly objects: ObjectLister
 }
 
 /** Returns an error that makes the claim unusable on every node, or null. */
-function validateClaim(
-  name: string,
-  isEphemeral: boolean,
-  claim: PersistentVolumeClaim | undefined,
-): string | null {
+function validateClaim(pod: Pod, name: string, claim: PersistentVolumeClaim | undefined): string | null {
+  const isEphemeral = !pod.spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name)
   if (claim === undefined)
     return isEphemeral
       ? `waiting for ephemeral volume controller to create the persistentvolumeclaim "${name}"`
       : `persistentvolumeclaim "${name}" not found`
   if (claim.status.phase === 'Lost')
     return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec.volumeName ?? ''}"`
-  return claim.metadata.deletionTimestamp === undefined
-    ? null
-    : `persistentvolumeclaim "${name}" is being deleted`
+  if (claim.metadata.deletionTimestamp !== undefined)
+    return `persistentvolumeclaim "${name}" is being deleted`
+  return isEphemeral && !isControlledBy(claim, pod)
+    ? `PVC ${objectKey(claim)} was not created for pod ${objectKey(pod)} (pod is not owner)`
+    : null
 }
 
 function getPodVolumeClaims(
@@ -69,10 +74,7 @@ function getPodVolumeClaims(
   let hasUnboundImmediateClaim = false
   for (const name of names) {
     const claim = objects.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(pod.metadata.namespace, name))
-    const isExplicitClaim = pod.spec.volumes?.some(
-      (volume) => volume.persistentVolumeClaim?.claimName === name,
-    )
-    const error = validateClaim(name, isExplicitClaim !== true, claim)
+    const error = validateClaim(pod, name, claim)
     if (claim === undefined || error !== null) return unresolvable(error ?? '')
     // A claim that names its volume leaves the scheduler nothing to select, so it counts as immediate.
     const hasVolumeName = (claim.spec.volumeName ?? '') !== ''
@@ -83,7 +85,7 @@ function getPodVolumeClaims(
   }
   return hasUnboundImmediateClaim
     ? unresolvable('pod has unbound immediate PersistentVolumeClaims')
-    : { boundClaims, delayedClaims, objects }
+    : { boundClaims, delayedClaims: delayedClaims.sort(compareClaimSizes), objects }
 }
 
 /**

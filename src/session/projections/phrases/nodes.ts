@@ -53,6 +53,7 @@ export const NODE_PHRASES: Phrases<NodeFact> = {
           `node ${node} is ready again: removing the NoExecute taints of ${node}`,
           `节点 ${node} 恢复就绪：去掉它的 NoExecute 污点`,
         ),
+  'copy-node-labels': ({ node }) => text(`updating the beta labels of ${node}`, `更新 ${node} 的 beta 标签`),
   'match-taints-to-conditions': ({ node }) =>
     text(`syncing the taints of ${node} with its conditions`, `按 Condition 更新 ${node} 的污点`),
   'mark-pod-not-ready': ({ pod }) => text(`marking Pod ${pod} as not ready`, `把 Pod ${pod} 标为未就绪`),

@@ -45,6 +45,11 @@ export const STORAGE_PHRASES: Phrases<StorageFact> = {
       `PVC ${claim} is gone: volume ${volume} is released, and its reclaim policy is ${policy}`,
       `PVC ${claim} 已不在：释放卷 ${volume}，回收策略是 ${policy}`,
     ),
+  'release-unused-volume': ({ volume, other }) =>
+    text(
+      `the PVC of ${volume} is bound to ${other}: releasing ${volume}`,
+      `卷 ${volume} 的 PVC 已绑定 ${other}：释放 ${volume}`,
+    ),
   'unbind-volume': ({ volume, other }) =>
     text(
       `the PVC of ${volume} is bound to ${other}: unbinding ${volume}`,

@@ -108,6 +108,8 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     text(`deleting ${name}: the history is too long`, `删除 ${name}：历史版本过多`),
   'adopt-object': ({ kind, name }) => text(`adopting ${kind} ${name}`, `接管 ${kind} ${name}`),
   'release-object': ({ kind, name }) => text(`releasing ${kind} ${name}`, `不再管理 ${kind} ${name}`),
+  'add-claim-volumes': ({ pod }) =>
+    text(`adding the missing PVC volumes to ${pod}`, `为 ${pod} 补上缺少的 PVC 卷`),
   'restore-pod-label': ({ pod }) =>
     text(`restoring the pod-name label of ${pod}`, `恢复 ${pod} 的 pod-name 标签`),
 }

@@ -37,6 +37,14 @@ export const NODE_REASONS: Reasons<NodeFact> = {
       heading: text(`Node ${fact.node} is ready`, `节点 ${fact.node} 已就绪`),
     }
   },
+  'copy-node-labels': ({ node }) => ({
+    summary: text('labels differ', '标签不符'),
+    heading: text(`The beta labels of ${node} are out of date`, `${node} 的 beta 标签需要更新`),
+    detail: text(
+      'The controller copies the OS and architecture labels to their deprecated names.',
+      '控制器会把操作系统和架构标签的值同步到已弃用的旧标签。',
+    ),
+  }),
   'match-taints-to-conditions': ({ node }) => ({
     summary: text('taints out of date', '污点需要更新'),
     heading: text(`The taints of ${node} don’t match its state`, `${node} 的污点与状态不符`),

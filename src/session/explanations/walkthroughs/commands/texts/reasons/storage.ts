@@ -66,6 +66,14 @@ export const STORAGE_REASONS: Reasons<StorageFact> = {
       `PV 变为 Released，数据如何处理由回收策略 ${policy} 决定。`,
     ),
   }),
+  'release-unused-volume': () => ({
+    summary: text('PVC bound elsewhere', 'PVC 已另行绑定'),
+    heading: text('The provisioned PV is no longer needed', '新制备的 PV 已不再需要'),
+    detail: text(
+      'Its PVC has bound another PV, so this one is released for deletion.',
+      '对应的 PVC 已绑定其他 PV，所以这个 PV 会被释放并删除。',
+    ),
+  }),
   'unbind-volume': () => ({
     summary: text('PVC bound elsewhere', 'PVC 已另行绑定'),
     heading: text('The PVC is bound to another PV', 'PVC 已绑定其他 PV'),

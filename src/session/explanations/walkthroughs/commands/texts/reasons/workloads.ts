@@ -195,6 +195,14 @@ export const WORKLOAD_REASONS: Reasons<Exclude<WorkloadFact, DeploymentFact>> = 
       `控制器从 ownerReferences 中移除属主。${kind} 仍然存在，但不再归 ${ownerKind} 管理。`,
     ),
   }),
+  'add-claim-volumes': () => ({
+    summary: text('volume missing', '缺少卷'),
+    heading: text('An adopted Pod doesn’t mount its PVC', '接管的 Pod 没有挂载对应的 PVC'),
+    detail: text(
+      'A Pod’s volumes can’t change, so the update fails until the Pod is deleted.',
+      'Pod 的卷不可修改，所以删除该 Pod 之前，更新会一直失败。',
+    ),
+  }),
   'restore-pod-label': () => ({
     summary: text('label differs', '标签不符'),
     heading: text('A Pod lacks the label with its name', 'Pod 缺少记录自身名称的标签'),
