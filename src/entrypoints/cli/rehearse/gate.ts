@@ -1,6 +1,6 @@
 // Decides whether `vitrine rehearse` passes. It compares the outcome of each rehearsal (a simulated
-// disruption) with `--fail-on`, excluding the findings matched by `--ignore`. A workload that isn't ready
-// always fails the run, regardless of these flags.
+// disruption) with `--fail-on`, excluding the findings matched by `--ignore`. Regardless of these flags, the run
+// fails if a workload isn't ready, a rehearsal doesn't finish, or nothing could be rehearsed.
 
 import type { RehearsalReport, RehearsalResult } from '../../../features/rehearsals/shared/report.ts'
 import type { Cause, RehearsalOutcome } from '../../../features/rehearsals/shared/terms.ts'
@@ -17,7 +17,7 @@ export interface IgnoreRule {
 
 /** The pass criteria set by `--fail-on` and `--ignore`. */
 export interface Gate {
-  /** `unknown` behaves like `outage`, but also fails if any result is unknown or no rehearsal ran. */
+  /** `unknown` behaves like `outage`, but also fails if any result is unknown. */
   readonly failOn: RehearsalOutcome | 'unknown'
   readonly ignoreRules: readonly IgnoreRule[]
 }
@@ -56,7 +56,18 @@ export function countsAsFailure(
   )
 }
 
-export const passesGate = (gate: Gate, { workloads, rehearsals, unknown }: RehearsalReport): boolean =>
-  (gate.failOn !== 'unknown' || (unknown.length === 0 && rehearsals.length > 0)) &&
-  workloads.every(({ ready }) => ready) &&
-  !rehearsals.some((rehearsal) => countsAsFailure(gate, rehearsal))
+/** False if no rehearsal ran, or if there was no Pod to disrupt, as with only a completed Job. */
+export const hasRehearsedAnything = ({ rehearsals, placements }: RehearsalReport): boolean =>
+  rehearsals.some(({ outcome }) => outcome !== 'survives') ||
+  (rehearsals.length > 0 &&
+    placements.some(({ pods }) => Object.values(pods).some((nodes) => nodes.length > 0)))
+
+export function passesGate(gate: Gate, report: RehearsalReport): boolean {
+  const { workloads, rehearsals, unknown } = report
+  return (
+    hasRehearsedAnything(report) &&
+    (gate.failOn !== 'unknown' || unknown.length === 0) &&
+    workloads.every(({ ready }) => ready) &&
+    rehearsals.every((rehearsal) => rehearsal.finished && !countsAsFailure(gate, rehearsal))
+  )
+}

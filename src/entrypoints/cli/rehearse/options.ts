@@ -60,7 +60,8 @@ Options:
 
 Exit codes:
   0  The rehearsals passed
-  1  A result reached the --fail-on threshold, a workload never became ready, or the simulation failed
+  1  A result reached the --fail-on threshold, a workload never became ready, a rehearsal didn't finish,
+     nothing could be rehearsed, or the simulation failed
   2  Invalid usage or input`
 
 function readChoice<Choice extends string>(option: string, text: string, choices: readonly Choice[]): Choice {

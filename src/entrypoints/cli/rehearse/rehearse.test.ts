@@ -266,8 +266,39 @@ test('reports manifests that only an operator would act on as unknown, not as pa
     'db.yaml': 'apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: { name: db }\n',
   })
   const { code, stdout, stderr } = await rehearse(folder, '--json')
-  expect([code, stderr]).toEqual([0, expect.stringContaining('Nothing could be rehearsed')])
+  expect([code, stderr]).toEqual([1, expect.stringContaining('Failed: nothing could be rehearsed')])
   expect(JSON.parse(stdout)).toMatchObject({ rehearsals: [], unknown: [{ subject: 'Cluster/default/db' }] })
+})
+
+test('fails if a rehearsal doesn’t finish, whatever the threshold', async () => {
+  const folder = createFolder({
+    'app.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      containers:
+        - { name: web, image: 'web:1', readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 400 } }
+`,
+  })
+  const { code, stderr } = await rehearse(folder, '--only', 'rollout', '--fail-on', 'stuck')
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/Failed: .*1 didn’t finish/)])
+})
+
+test.each([
+  ['has no replicas', WEB.replace('replicas: 1', 'replicas: 0')],
+  [
+    'is a Job that has completed',
+    `{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {template: {spec: {restartPolicy: Never,
+      containers: [{name: once, image: busybox, command: ["true"]}]}}}}`,
+  ],
+])('fails if the only workload %s, because nothing can be told', async (_label, manifest) => {
+  const { code, stderr } = await rehearse(createFolder({ 'app.yaml': manifest }))
+  expect([code, stderr]).toEqual([1, expect.stringContaining('Failed: nothing could be rehearsed')])
 })
 
 test('--from adds a release rehearsal with a replayable link that contains no Secret from either release', async () => {

@@ -16,7 +16,7 @@ import type { CompleteFinding } from '../../server/rehearsal-summary.ts'
 import type { Block } from './blocks.ts'
 import { inlineCode, renderMarkdown, renderText } from './blocks.ts'
 import type { Gate } from './gate.ts'
-import { countsAsFailure, isIgnored, passesGate, thresholdOf } from './gate.ts'
+import { countsAsFailure, hasRehearsedAnything, isIgnored, passesGate, thresholdOf } from './gate.ts'
 import { formatCompactYaml } from './patches.ts'
 
 /** The maximum number of names in a table cell and in a sentence. `--json` lists all names. */
@@ -211,16 +211,18 @@ export function formatVerdict(report: RehearsalReport, passCriteria: Gate): stri
     countsAsFailure({ ...passCriteria, ignoreRules: [] }, rehearsal),
   )
   const failedCount = severeRuns.filter((rehearsal) => countsAsFailure(passCriteria, rehearsal)).length
+  const unfinishedCount = rehearsals.filter(({ finished }) => !finished).length
   const unreadyCount = workloads.filter(({ ready }) => !ready).length
   const threshold = passCriteria.failOn === 'stuck' ? 'stuck' : `${thresholdOf(passCriteria)} or worse`
   const unknownCount = new Set(unknown.map(({ subject }) => subject)).size
   return [
-    rehearsals.length === 0
-      ? 'Nothing could be rehearsed'
+    !hasRehearsedAnything(report)
+      ? 'Failed: nothing could be rehearsed'
       : `${passesGate(passCriteria, report) ? 'Passed' : 'Failed'}: ${failedCount} of ${pluralize(rehearsals.length, 'run')} ended as ${threshold}`,
     ...(severeRuns.length > failedCount
       ? [`not counting ${severeRuns.length - failedCount} with accepted findings`]
       : []),
+    ...(unfinishedCount > 0 ? [`${unfinishedCount} didn’t finish`] : []),
     ...(unreadyCount > 0 ? [`${pluralize(unreadyCount, 'workload')} never became ready`] : []),
     ...(unknownCount > 0 ? [`${pluralize(unknownCount, 'object')} unknown`] : []),
   ].join(', ')
