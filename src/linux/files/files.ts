@@ -329,6 +329,8 @@ export class Files {
   private resolveWriteTarget(path: string, followFinalLink = true): string {
     const resolvedPath = this.resolve(path, followFinalLink)
     if (resolvedPath === undefined) throw new FileError('Too many levels of symbolic links')
+    // It exists in every file system, even in one without a `/dev` directory.
+    if (resolvedPath === DEV_NULL) return resolvedPath
     const parent = this.entryAt(parentOf(resolvedPath))
     if (parent === undefined) throw new FileError(NOT_FOUND)
     if (parent === DENIED_DIRECTORY) throw new FileError(PERMISSION_DENIED)

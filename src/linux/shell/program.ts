@@ -4,14 +4,14 @@
 
 import type { Task } from '../../simulator/task.ts'
 import { countText } from '../../simulator/work-meter.ts'
-import type { FileEntry } from '../files/files.ts'
+import type { FileEntry, Files } from '../files/files.ts'
 import { FileError, joinPath, MAX_TEXT_LENGTH } from '../files/files.ts'
 import { DEVICE_READ_BYTES, isInfiniteDevice, readDevice } from './devices.ts'
 import { tryWriteFile } from './file-steps.ts'
 import type { ProcessBudget } from './limits.ts'
 import { enforceLengthLimit, LimitExceededError, MAX_INPUT_LENGTH } from './limits.ts'
-import type { Streams } from './streams.ts'
-import { descriptorForPath } from './streams.ts'
+import type { Output, Streams } from './streams.ts'
+import { descriptorForPath, isOutput, streamAt } from './streams.ts'
 import type { ShellName, System } from './system.ts'
 import { step } from './system.ts'
 
@@ -160,6 +160,15 @@ export class Call {
     return readDevice(device, length, () => this.system.random())
   }
 
+  /** Writes a file, or the output stream that a path such as `/dev/stderr` names. Throws `FileError`. */
+  writeFile(rawPath: string, text: string, options?: Parameters<Files['write']>[2]): void {
+    const path = this.resolvePath(rawPath)
+    const descriptor = descriptorForPath(path)
+    if (descriptor === 1) this.out += text
+    else if (descriptor === 2) this.err += text
+    else this.system.files.write(path, text, options)
+  }
+
   /** Reads the named files, or standard input if there are none. */
   readInputs(names: readonly string[]): readonly (string | null)[] {
     return names.length === 0 ? [this.stdin] : names.map((name) => this.readFile(name))
@@ -240,6 +249,12 @@ export function* reportUsageError(run: Run, message: string, exitCode = 1): Task
   const isBusybox = yield* step(({ installed }) => installed.flavor === 'busybox')
   const helpHint = isBusybox ? '' : `\nTry '${run.name} --help' for more information.`
   return yield* reportError(run, message + helpHint, exitCode)
+}
+
+/** Returns the output stream that a path such as `/dev/stderr` names, or undefined for an ordinary file. */
+export function findNamedOutput({ streams, directory }: Run, rawPath: string): Output | undefined {
+  const stream = streamAt(streams, descriptorForPath(joinPath(directory, rawPath)) ?? -1)
+  return stream !== undefined && isOutput(stream) ? stream : undefined
 }
 
 /** Writes a file. Returns the error message, or an empty string on success. */

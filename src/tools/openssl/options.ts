@@ -20,8 +20,7 @@ export const randomPem = (random: () => number, label: string): string =>
 
 /** Writes `text` to the file at `path`, or to stdout if `path` is undefined. Returns the exit code. */
 export function writeOutput(call: Call, path: string | undefined, text: string): number {
-  if (path !== undefined)
-    return tryFileOperation(call, path, () => call.system.files.write(call.resolvePath(path), text))
+  if (path !== undefined) return tryFileOperation(call, path, () => call.writeFile(path, text))
   call.out += text
   return 0
 }

@@ -7,6 +7,7 @@ import { isInfiniteDevice } from '../devices.ts'
 import { parseOptions } from '../options.ts'
 import type { Call, LongProgram, Program, Run } from '../program.ts'
 import { tryFileOperation } from '../program.ts'
+import { descriptorForPath } from '../streams.ts'
 import { sleep } from '../system.ts'
 import { FOREVER } from './dates/durations.ts'
 
@@ -109,15 +110,13 @@ const dd: LongProgram = function* (run: Run): Task<number> {
       const part = Number.isNaN(count) ? text : text.slice(0, blockSize * count)
       copiedBytes = part.length
       if (to !== undefined)
-        return tryFileOperation(call, `failed to open '${to}'`, () =>
-          call.system.files.write(call.resolvePath(to), part),
-        )
+        return tryFileOperation(call, `failed to open '${to}'`, () => call.writeFile(to, part))
       call.out = part
       return 0
     }
     const requestedBytes = Number.isNaN(count) ? Number.POSITIVE_INFINITY : blockSize * count
     // Zeros written to standard output are discarded.
-    if (to === undefined || call.resolvePath(to) === DEV_NULL) {
+    if (to === undefined || call.resolvePath(to) === DEV_NULL || descriptorForPath(to) !== undefined) {
       copiedBytes = requestedBytes
       return 0
     }

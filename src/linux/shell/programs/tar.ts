@@ -153,8 +153,7 @@ function createArchive(
   for (const name of names) add(joinPath(directory, name), name)
   const rawArchive = finishArchive(parts)
   const archive = isCompressed ? gzipText(rawArchive) : rawArchive
-  if (file !== '-')
-    return tryFileOperation(call, file, () => files.write(call.resolvePath(file), archive)) || exitCode
+  if (file !== '-') return tryFileOperation(call, file, () => call.writeFile(file, archive)) || exitCode
   call.out = archive
   return exitCode
 }

@@ -6,7 +6,7 @@ import { HTTP_REASONS, isRedirectStatus } from '../../sockets/http-reasons.ts'
 import type { NetworkRequest, NetworkResponse } from '../../sockets/requests.ts'
 import { enforceLengthLimit } from '../limits.ts'
 import type { Run } from '../program.ts'
-import { tryOverwriteFile } from '../program.ts'
+import { findNamedOutput, tryOverwriteFile } from '../program.ts'
 import type { HttpAnswer } from '../response-body.ts'
 import { readNextChunk } from '../response-body.ts'
 
@@ -95,13 +95,14 @@ export function* saveBody(
   response: HttpAnswer,
   deadline: number | null,
 ): Task<Download> {
+  const stream = name === '-' ? run.streams.stdout : findNamedOutput(run, name)
   let fileText = ''
   let bytes = 0
   let chunk: NetworkResponse | null = response
   for (; chunk?.kind === 'answered'; chunk = yield* readNextChunk(request, chunk, deadline)) {
     bytes += chunk.body.length
-    if (name === '-') {
-      yield* run.streams.stdout.write(chunk.body)
+    if (stream !== undefined) {
+      yield* stream.write(chunk.body)
       continue
     }
     fileText = chunk === response ? chunk.body : enforceLengthLimit(fileText + chunk.body)

@@ -36,7 +36,7 @@ function copy(
     if (entry.kind === 'file' && entry.bytes !== undefined && entry.text === '') {
       if (entry.isSparse === true) files.allocate(to, entry.bytes, true)
       else writeZeros(call, to, entry.bytes)
-    } else files.write(to, files.read(from), { mode: 'mode' in entry ? entry.mode : 0o644 })
+    } else call.writeFile(to, files.read(from), { mode: 'mode' in entry ? entry.mode : 0o644 })
     const createdEntry = files.find(to)
     if (copyOptions.preservesTime && createdEntry !== undefined && 'at' in createdEntry)
       files.replace(to, { ...createdEntry, at: mtimeOf(entry) as Micros })

@@ -74,7 +74,7 @@ export const sed: Program = (call) => {
       const entry = call.find(path)
       return path === '/dev/stdin' ? call.stdin : entry?.kind === 'file' ? entry.text : null
     },
-    write: (path, text) => call.system.files.write(call.resolvePath(path), text),
+    write: (path, text) => call.writeFile(path, text),
   }
   return edit(call, instructions, names, context, suffix, options.has('s'))
 }

@@ -74,7 +74,7 @@ export class SedInterpreter {
       this.flush()
       if (flow === 'quit' || this.hasQuit) break
     }
-    for (const [path, text] of this.outputFiles) if (!path.startsWith('/dev/')) this.context.write(path, text)
+    for (const [path, text] of this.outputFiles) if (path !== '/dev/stdout') this.context.write(path, text)
   }
 
   private hasQuit = false

@@ -141,8 +141,9 @@ const uniq: Program = (call) => {
       })
   })
   if (output === undefined) return status
-  call.system.files.write(call.resolvePath(output), call.out)
+  const text = call.out
   call.out = ''
+  call.writeFile(output, text)
   return status
 }
 
@@ -152,13 +153,9 @@ const tee: Program = (call) => {
   let exitCode = 0
   call.out = text
   for (const name of options.operands) {
-    if (name === '/dev/stderr') call.err += text
-    else if (name === '/dev/stdout' || name === '-') call.out += text
-    else {
-      const write = (): void =>
-        call.system.files.write(call.resolvePath(name), text, { append: options.has('a') })
-      exitCode = tryFileOperation(call, name, write) || exitCode
-    }
+    const write = (): void =>
+      call.writeFile(name === '-' ? '/dev/stdout' : name, text, { append: options.has('a') })
+    exitCode = tryFileOperation(call, name, write) || exitCode
   }
   return exitCode
 }

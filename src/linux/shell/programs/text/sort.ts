@@ -186,9 +186,7 @@ export const sort: Program = (call) => {
     : sorted
   const file = options.get('o')
   if (file !== undefined)
-    return tryFileOperation(call, file, () =>
-      call.system.files.write(call.resolvePath(file), joinLines(outputLines, lineTerminator)),
-    )
+    return tryFileOperation(call, file, () => call.writeFile(file, joinLines(outputLines, lineTerminator)))
   call.out = joinLines(outputLines, lineTerminator)
   return 0
 }
