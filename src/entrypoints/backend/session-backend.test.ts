@@ -119,6 +119,22 @@ test('saving an edited object starts playback', async () => {
   expect(backend.playing).toBe(true)
 })
 
+test('a command that bypasses an open editor has its own walkthrough, and the editor keeps its own', async () => {
+  const backend = new SessionBackend()
+  const options = { scenario: 'pod-creation', position: { step: 'satisfied' } }
+  await backend.prepare('open', [options])
+  await backend.prepare('kubectl', [])
+  await backend.prepare('walkthrough', [])
+  backend.call('open', [options])
+  backend.call('kubectl', [{ line: 'kubectl edit rs web' }])
+  const editor = Object.values(backend.frame()?.diagram.terminal?.set ?? {}).at(-1)?.editor
+  backend.call('kubectl', [{ line: 'kubectl create configmap a' }])
+  expect(backend.call('walkthrough', []).command.line).toBe('kubectl create configmap a')
+  const text = editor?.text.replace('replicas: 1', 'replicas: 2') ?? ''
+  backend.call('kubectl', [{ line: 'wq', files: { [editor?.name ?? '']: text }, typed: true }])
+  expect(backend.call('walkthrough', []).command.line).toBe('kubectl edit rs web')
+})
+
 /** The start page and links identify a lesson step by its last milestone, or by its ID if it has none. */
 test.each([
   ['pod-creation', [4, 19]],

@@ -5,6 +5,7 @@ import type { RequestMessage, ResponseMessage, WatchMessage } from '../../../clu
 import type { KubeObject } from '../../../cluster/api/objects.ts'
 import type { EtcdWatchResponse } from '../../../cluster/etcd/messages.ts'
 import type { CriRequestMessage } from '../../../cluster/node/runtime/cri.ts'
+import { isJsonObject } from '../../../simulator/json.ts'
 import type { Delivery } from '../../../simulator/process.ts'
 import type { RecordedEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
@@ -63,7 +64,8 @@ export class CausalIndex {
   /** For each kube-proxy, the changes that it has received since it last updated its rules. */
   private readonly pendingRules = new Map<string, { readonly seq: number; readonly round: Round }[]>()
 
-  private latestLine: Origin | undefined
+  /** The line whose prompt receives the next typed line. */
+  private promptingLine: Origin | undefined
 
   constructor({ recording, projections }: Branch, start: number) {
     this.recording = recording
@@ -124,14 +126,13 @@ export class CausalIndex {
     this.anchors.set(origin.seq, { link: linkTo(origin) })
   }
 
-  /** The line that closes the editor of `kubectl edit` continues that command. */
-  private addCommand(origin: Origin): void {
-    const previous = this.latestLine
-    const closesEditor =
-      origin.type === 'line' && previous?.end?.editor !== undefined && previous.requests.length > 0
+  /** The line that closes the editor of `kubectl edit` continues that command. Only a typed line can close it. */
+  private addCommand(origin: Origin, isTyped: boolean): void {
+    const previous = this.promptingLine
+    if (isTyped) this.promptingLine = undefined
+    const closesEditor = isTyped && previous?.end?.editor !== undefined && previous.requests.length > 0
     const command = closesEditor ? { ...origin, line: previous.line } : origin
     if (closesEditor) previous.continuation = command
-    if (origin.type === 'line') this.latestLine = command
     this.addOrigin(command)
   }
 
@@ -261,7 +262,8 @@ export class CausalIndex {
     switch (event.type) {
       case 'command': {
         const origin = toCommandOrigin(event)
-        return origin === null ? undefined : this.addCommand(origin)
+        const isTyped = isJsonObject(event.command) && event.command.typed === true
+        return origin === null ? undefined : this.addCommand(origin, isTyped)
       }
       case 'fault':
       case 'process':
@@ -271,6 +273,7 @@ export class CausalIndex {
         const isIdle = (event.exitCode ?? event.rests ?? event.prompt ?? event.editor) !== undefined
         if (origin === undefined) return
         if (isIdle) origin.end = event
+        if (event.prompt !== undefined) this.promptingLine = origin
         if (event.stderr !== '' && origin.errors.length < MAX_ERRORS) origin.errors.push(event)
         return
       }
