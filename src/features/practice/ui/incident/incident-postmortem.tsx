@@ -11,6 +11,7 @@ import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { ExplainButton } from '../../../../ui/page/panels/kubectl/explain-button.tsx'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { listChanges } from './changes.ts'
 import { findClueLines, revealsCause } from './clues.ts'
 import { DrawnCauses } from './drawn-causes.tsx'
 import { useIncident, useIncidentText, useServiceTraffic } from './incident.ts'
@@ -77,9 +78,7 @@ export function IncidentPostmortem() {
 function Changes() {
   const texts = useTexts(practiceTexts).incident
   const markers = useView(({ timeline }) => timeline.markers)
-  const changes = useTerminal().filter(({ at }) =>
-    markers.some((marker) => marker.at === at && !marker.isReadOnly),
-  )
+  const changes = listChanges(useTerminal(), markers)
   if (changes.length === 0) return null
   return (
     <>
