@@ -3,17 +3,19 @@
 
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { text } from '../../simulator/localized-text.ts'
+import { CODE_OR_MARK } from '../shared/records/picture-mark-syntax.ts'
 import type { Scenario } from './scenario-schema.ts'
-
-/** Code is matched first and left alone, because the shell also uses double brackets. */
-const CODE_OR_MARK = /`[^`]*`|\[\[([^[\]\n]+)\]\]/g
 
 /** Returns the marked names, without their Markdown. */
 export const listPictureMarks = (source: string): readonly string[] =>
-  [...source.matchAll(CODE_OR_MARK)].flatMap(([, name]) => name?.replaceAll(/[`*]/g, '') ?? [])
+  [...source.matchAll(CODE_OR_MARK)].flatMap(([, backslash, name]) =>
+    backslash === undefined ? (name?.replaceAll(/[`*]/g, '') ?? []) : [],
+  )
 
 const removeBrackets = (source: string): string =>
-  source.replaceAll(CODE_OR_MARK, (match, name?: string) => name ?? match)
+  source.replaceAll(CODE_OR_MARK, (match, backslash?: string, name?: string) =>
+    backslash === undefined ? (name ?? match) : match.slice(1),
+  )
 
 const unmark = (marked: LocalizedText): LocalizedText =>
   text(removeBrackets(marked.en), removeBrackets(marked['zh-CN']))

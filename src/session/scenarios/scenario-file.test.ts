@@ -33,9 +33,22 @@ const withTitle = (title: string): string => CHINESE_ONLY.replace('title: 第一
 
 test('a step’s text is shown without its picture marks, and code keeps its brackets', () => {
   const marked = '[[**etcd**]] 存着 [[`web`]]，不运行 `[[ -f a ]]`。'
-  const { chapters } = parseScenario(CHINESE_ONLY.replace('{ zh-CN: 它现在在 etcd 里。 }', `'${marked}'`))
+  const { chapters } = parseScenario(
+    `formatVersion: 1${CHINESE_ONLY}`.replace('{ zh-CN: 它现在在 etcd 里。 }', `'${marked}'`),
+  )
   expect(chapters[0]?.milestones[0]?.text['zh-CN']).toBe('**etcd** 存着 `web`，不运行 `[[ -f a ]]`。')
   expect(listPictureMarks(marked)).toEqual(['etcd', 'web'])
+})
+
+test('a file of version 0 has no picture marks, so its double brackets stay', () => {
+  const source = 'Use [[x]], \\[[y]] or `[[ -f a ]]`.'
+  const { about, chapters } = parseScenario(
+    CHINESE_ONLY.replace('{ zh-CN: 一个 Pod }', `{ zh-CN: '${source}' }`)
+      .replace('{ zh-CN: 它现在在 etcd 里。 }', `'${source}'`)
+      .replace('intro: 创建一个。', `intro: '${source}'`),
+  )
+  const texts = [about, chapters[0]?.intro, chapters[0]?.milestones[0]?.text]
+  expect(texts.map((text) => text?.en)).toEqual([source, source, source])
 })
 
 test.each([

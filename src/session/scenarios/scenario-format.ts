@@ -4,8 +4,9 @@
 
 import * as z from 'zod/mini'
 import { getOwn, isJsonObject, isStringArray } from '../../simulator/json.ts'
+import { escapeMarks } from '../shared/records/picture-mark-syntax.ts'
 import type { Fields, RecordFormat } from '../shared/records/record-format.ts'
-import { migrateFields, renameField } from '../shared/records/record-format.ts'
+import { migrateChild, migrateFields, migrateItems, renameField } from '../shared/records/record-format.ts'
 import type { ScenarioFile } from './scenario-schema.ts'
 import { scenarioFile } from './scenario-schema.ts'
 
@@ -64,22 +65,6 @@ const RENAMED_FACT_VALUES: Readonly<Record<string, Renames>> = {
 
 const migrateKey = (fields: Fields, key: keyof typeof DEPRECATED_KEYS): Fields =>
   renameField(fields, DEPRECATED_KEYS[key], key)
-
-/**
- * Migrates each object in the list under `key`. Any other value is left unchanged, so that the schema reports
- * it.
- */
-function migrateItems(fields: Fields, key: string, migrate: (item: Fields) => Fields): Fields {
-  const items = fields[key]
-  if (!Array.isArray(items)) return fields
-  return { ...fields, [key]: items.map((item: unknown) => (isJsonObject(item) ? migrate(item) : item)) }
-}
-
-/** Like `migrateItems`, for a single object. */
-function migrateChild(fields: Fields, key: string, migrate: (child: Fields) => Fields): Fields {
-  const child = fields[key]
-  return isJsonObject(child) ? { ...fields, [key]: migrate(child) } : fields
-}
 
 function migrateProofKind(milestone: Fields): Fields {
   const { proof } = milestone
@@ -151,7 +136,7 @@ function migratePatterns(value: unknown, key = ''): unknown {
 }
 
 /** `course` once ordered the built-in lessons. */
-function renameKeys({ course: _course, ...file }: Fields): unknown {
+export function renameDeprecatedKeys({ course: _course, ...file }: Fields): unknown {
   let migrated = migrateView(migrateKey(file, 'benchmarks'))
   migrated = migrateItems(migrated, 'chapters', migrateChapter)
   migrated = migrateItems(migrated, 'steps', migrateStep)
@@ -161,10 +146,16 @@ function renameKeys({ course: _course, ...file }: Fields): unknown {
   return migratePatterns(migrated)
 }
 
+function escapePictureMarks(file: Fields): Fields {
+  const escapeStep = (step: Fields): Fields =>
+    migrateItems(escapeMarks(step, 'say'), 'milestones', (milestone) => escapeMarks(milestone, 'text'))
+  return migrateItems(migrateItems(escapeMarks(file, 'about'), 'chapters', escapeStep), 'steps', escapeStep)
+}
+
 export const scenarioFormat: RecordFormat<ScenarioFile> = {
   version: 1,
   schema: scenarioFile,
-  migrations: { 1: migrateFields(renameKeys) },
+  migrations: { 1: migrateFields((file) => renameDeprecatedKeys(escapePictureMarks(file))) },
 }
 
 /** Adds the old spellings to one object of the JSON Schema, in place. */

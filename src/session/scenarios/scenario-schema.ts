@@ -78,7 +78,7 @@ const milestone = z.strictObject({
   title: text,
   text: text.check(
     z.describe(
-      'Paragraphs, `code` and **bold**. The first is shown; the others are behind "More". `[[NAME]]` marks a label or an object that the diagram shows.',
+      'Paragraphs, `code` and **bold**. The first is shown; the others are behind "More". With `formatVersion: 1`, `[[NAME]]` marks a label or an object that the diagram shows.',
     ),
   ),
   joins: z

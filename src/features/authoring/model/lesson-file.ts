@@ -4,9 +4,9 @@ import { Document, isMap, isScalar, visit } from 'yaml'
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { LessonDraft, OmittedAction } from '../../../session/protocol/lesson-draft.ts'
 import { parseRawScenario, parseScenario } from '../../../session/scenarios/scenario-file.ts'
-import { scenarioFormat } from '../../../session/scenarios/scenario-format.ts'
+import { renameDeprecatedKeys, scenarioFormat } from '../../../session/scenarios/scenario-format.ts'
 import { createLessonLink } from '../../../session/share-links/compressed-link.ts'
-import { migrateRecord, toRecord } from '../../../session/shared/records/record-format.ts'
+import { toRecord } from '../../../session/shared/records/record-format.ts'
 import { assert } from '../../../simulator/assert.ts'
 import { isJsonObject } from '../../../simulator/json.ts'
 
@@ -34,9 +34,9 @@ export function serializeLesson(
   omissions: readonly OmittedAction[] = [],
 ): string {
   // A draft keeps the names of the file that it came from, which has no version number.
-  const lesson = migrateRecord(scenarioFormat, { ...rest, steps: steps.map(orderStepKeys) })
-  assert(lesson.status === 'ok' && isJsonObject(lesson.value), 'a draft is a lesson of a known version')
-  const document = new Document(toRecord(scenarioFormat, lesson.value))
+  const lesson = renameDeprecatedKeys({ ...rest, steps: steps.map(orderStepKeys) })
+  assert(isJsonObject(lesson), 'a draft is an object')
+  const document = new Document(toRecord(scenarioFormat, lesson))
   visit(document, {
     Pair(_, { key, value }) {
       if (isScalar(key) && FLOW_STYLE_KEYS.includes(key.value) && isMap(value)) value.flow = true

@@ -3,7 +3,9 @@
 
 import * as z from 'zod/mini'
 import type { DraftStep, LessonDraft } from '../../../session/protocol/lesson-draft.ts'
-import type { RecordFormat } from '../../../session/shared/records/record-format.ts'
+import { escapeMarks } from '../../../session/shared/records/picture-mark-syntax.ts'
+import type { Fields, RecordFormat } from '../../../session/shared/records/record-format.ts'
+import { migrateChild, migrateFields, migrateItems } from '../../../session/shared/records/record-format.ts'
 import { list, localizedText } from '../../../session/shared/records/record-schemas.ts'
 import type { Draft } from './draft.ts'
 
@@ -20,4 +22,18 @@ const schema: z.ZodMiniType<Draft> = z.object({
   lab: z.string(),
 })
 
-export const draftFormat: RecordFormat<Draft> = { version: 1, schema, migrations: {} }
+function escapePictureMarks(draft: Fields): Fields {
+  const escapeEntry = (entry: Fields): Fields =>
+    migrateChild(entry, 'step', (fields) => escapeMarks(fields, 'say'))
+  return migrateItems(
+    migrateChild(draft, 'head', (fields) => escapeMarks(fields, 'about')),
+    'entries',
+    escapeEntry,
+  )
+}
+
+export const draftFormat: RecordFormat<Draft> = {
+  version: 1,
+  schema,
+  migrations: { 1: migrateFields(escapePictureMarks) },
+}

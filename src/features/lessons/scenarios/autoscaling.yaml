@@ -1,4 +1,5 @@
 # Traffic rises twice, then drops. The HorizontalPodAutoscaler scales up immediately and scales down after five minutes.
+formatVersion: 1
 name: autoscaling
 title: { en: 'Autoscaling: how does the HPA calculate replicas?', zh-CN: 自动伸缩：HPA 如何计算副本数？ }
 about:
@@ -603,7 +604,7 @@ challenges:
     goal:
       - says: { en: The formula gives 4 with a lower target, zh-CN: 目标值调低，公式算出 4 }
         when:
-          - event: { type: reconcile, action: compute-replicas, result: '4', goal: '/^[1-4]?[0-9]$/' }
+          - event: { type: reconcile, action: compute-replicas, result: '4', targetUsage: '/^[1-4]?[0-9]$/' }
       - says: { en: Four Pods are ready, zh-CN: 4 个 Pod 已就绪 }
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 4 }

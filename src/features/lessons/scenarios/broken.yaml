@@ -1,4 +1,5 @@
 # Six failures, four of which the learner fixes. Where the cause is reported depends on the Pod's lifecycle stage.
+formatVersion: 1
 name: broken
 title: { en: 'Troubleshooting Pods: where do you look first?', zh-CN: 排查 Pod 故障，先看哪里？ }
 about:

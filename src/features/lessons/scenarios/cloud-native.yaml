@@ -1,4 +1,5 @@
 # Compares a monolith with three microservices during a good and a bad release, then partitions two of the services.
+formatVersion: 1
 name: cloud-native
 title: { en: What does cloud native mean?, zh-CN: 云原生到底是什么意思？ }
 about:

@@ -1,4 +1,5 @@
 # A ClusterIP doesn't respond to ping. iptables, and later IPVS, translates it to a Pod IP once per connection.
+formatVersion: 1
 name: cluster-ip
 title: { en: What’s behind a Service’s ClusterIP?, zh-CN: Service 的 ClusterIP 背后是什么？ }
 about:

@@ -1,4 +1,5 @@
 # A container consumes a ConfigMap value in three ways, only one of which receives updates. Also introduces Secrets.
+formatVersion: 1
 name: configuration
 title: { en: How do ConfigMaps and Secrets reach your app?, zh-CN: ConfigMap 和 Secret 如何传给应用？ }
 about:

@@ -1,4 +1,5 @@
 # Covers Service name resolution, search domains and their cost, headless Services, and a CoreDNS outage.
+formatVersion: 1
 name: dns
 title: { en: 'DNS: how is a Service name resolved?', zh-CN: DNS：Service 域名如何解析？ }
 about:

@@ -1,5 +1,6 @@
 # Drains two nodes without a PDB, with a PDB that blocks the drain, and with a correct PDB, then spreads the Pods.
 # The cart deliberately keeps the Recreate strategy, so that the report flags it.
+formatVersion: 1
 name: drain
 title: { en: 'Node drains and PDBs: will your app stay up?', zh-CN: 节点排空与 PDB：应用扛得住吗？ }
 about:

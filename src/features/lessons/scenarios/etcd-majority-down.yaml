@@ -1,5 +1,6 @@
 # Two of three etcd members fail. Writes and linearizable reads fail, and the controller manager and scheduler lose leadership,
 # but running Pods are unaffected.
+formatVersion: 1
 name: etcd-majority-down
 title: { en: What if etcd loses quorum?, zh-CN: etcd 失去多数派会怎样？ }
 about:

@@ -1,4 +1,5 @@
 # One of three etcd members fails: a follower is killed, then the leader, and finally a follower loses power.
+formatVersion: 1
 name: etcd-member-down
 title: { en: 'Raft: what if an etcd member fails?', zh-CN: Raft：一个 etcd 成员宕机会怎样？ }
 about:

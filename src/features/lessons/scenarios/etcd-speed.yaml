@@ -1,4 +1,5 @@
 # Times the same command as the etcd members' disks slow down one by one, then starts 50 Pods at once.
+formatVersion: 1
 name: etcd-speed
 title: { en: What makes etcd slow?, zh-CN: etcd 为什么会变慢？ }
 about:

@@ -1,4 +1,5 @@
 # Compares polling with watching, then shows how a kubelet catches up after a network partition.
+formatVersion: 1
 name: everybody-knows
 title: { en: 'List-watch: how do components learn about changes?', zh-CN: list-watch：组件如何感知变化？ }
 about:

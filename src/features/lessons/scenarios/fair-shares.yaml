@@ -1,4 +1,5 @@
 # Two teams share a cluster: namespaces, a quota whose rejections are reported on the Pods' owner, and RBAC.
+formatVersion: 1
 name: fair-shares
 title: { en: 'Quotas and RBAC: how do teams share a cluster?', zh-CN: 配额与 RBAC：多团队如何共用集群？ }
 about:

@@ -1,4 +1,5 @@
 # Ten commands that the learner types: start, list, inspect and delete a Pod, then deploy, expose, visit and scale a shop.
+formatVersion: 1
 name: first-commands
 title: { en: Your first kubectl commands, zh-CN: kubectl 入门 }
 about:

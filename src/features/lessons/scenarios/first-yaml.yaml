@@ -1,4 +1,5 @@
 # One Deployment as a file: read it, apply it, change it and compare, and then repair a colleague's indentation.
+formatVersion: 1
 name: first-yaml
 title: { en: Your first YAML manifest, zh-CN: 编写第一份 YAML 资源清单 }
 about:

@@ -1,4 +1,5 @@
 # Publishes an application through Gateway API: three kinds with three owners, status conditions and a canary.
+formatVersion: 1
 name: gateway
 title: { en: 'Gateway API: how do teams share an entry point?', zh-CN: Gateway API：多个团队如何共用一个入口？ }
 about:

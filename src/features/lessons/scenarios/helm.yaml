@@ -1,4 +1,5 @@
 # Installs a chart, upgrades and rolls back its release, and compares Helm with Kustomize and GitOps.
+formatVersion: 1
 name: helm
 title: { en: 'Helm: how do you package and release an app?', zh-CN: Helm：如何打包和发布应用？ }
 about:

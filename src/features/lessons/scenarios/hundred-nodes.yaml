@@ -1,4 +1,5 @@
 # Runs 200 Pods on a 100-node cluster, then fails one node.
+formatVersion: 1
 name: hundred-nodes
 title: { en: 'Scalability: what changes at 100 nodes?', zh-CN: 集群规模：100 个节点有什么不同？ }
 about:

@@ -1,5 +1,6 @@
 # Opens the ReplicaSet controller to show the shared informer cache, the work queue and retries with backoff.
 # `session/readers/inside/inside.test.ts` checks the numbers in the texts against the simulation.
+formatVersion: 1
 name: informers
 title: { en: Informers and work queues, zh-CN: Informer 与工作队列 }
 about:

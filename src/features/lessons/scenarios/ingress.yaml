@@ -1,4 +1,5 @@
 # Exposes an application with a NodePort, a LoadBalancer and an Ingress, which has no effect without a controller.
+formatVersion: 1
 name: ingress
 title: { en: 'Ingress: how does external traffic get in?', zh-CN: Ingress：外部流量如何进入集群？ }
 about:

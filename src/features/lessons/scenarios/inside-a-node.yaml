@@ -1,4 +1,5 @@
 # Covers container restarts, a kubelet outage, and how the kubelet reclaims disk space.
+formatVersion: 1
 name: inside-a-node
 title: { en: What does the kubelet do?, zh-CN: kubelet 在节点上做什么？ }
 about:

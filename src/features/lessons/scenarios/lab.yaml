@@ -1,4 +1,5 @@
 # The Lab: an empty, unrestricted cluster. It isn't a lesson, because it has no chapters.
+formatVersion: 1
 name: lab
 title: { en: Lab, zh-CN: 实验室 }
 about:

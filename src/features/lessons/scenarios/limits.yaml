@@ -1,4 +1,5 @@
 # Two containers reach their limits: one is throttled, the other killed. Then the node runs out of memory, and evicts a Pod.
+formatVersion: 1
 name: limits
 title: { en: What happens when a container hits its resource limits?, zh-CN: 容器达到资源限制会怎样？ }
 about:

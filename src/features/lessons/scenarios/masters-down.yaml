@@ -1,4 +1,5 @@
 # A three-node control plane loses its leader, then the other two nodes. Existing Pods keep running.
+formatVersion: 1
 name: masters-down
 title: { en: 'High availability: what if the control plane fails?', zh-CN: 高可用：控制平面宕机了会怎样？ }
 about:

@@ -1,4 +1,5 @@
 # A Pod accepts all traffic until a NetworkPolicy selects it. An egress policy then breaks DNS.
+formatVersion: 1
 name: network-policy
 title: { en: 'NetworkPolicy: who can connect to your Pod?', zh-CN: NetworkPolicy：谁能访问你的 Pod？ }
 about:

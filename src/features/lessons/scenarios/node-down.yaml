@@ -1,4 +1,5 @@
 # A node loses power. The API objects are stale until the controllers detect the failure and, minutes later, replace its Pods.
+formatVersion: 1
 name: node-down
 title: { en: What happens when a node fails?, zh-CN: 节点宕机了会怎样？ }
 about:

@@ -1,4 +1,5 @@
 # A custom resource has no effect until an operator starts in a Pod and reconciles it.
+formatVersion: 1
 name: operators
 title: { en: How do CRDs and operators work?, zh-CN: CRD 和 Operator 是怎么工作的？ }
 about:

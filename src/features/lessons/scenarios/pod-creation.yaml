@@ -3,6 +3,7 @@
 # A step about a message pauses just before the message is delivered.
 # The turns of steps 5, 10 and 13.2 inspect the unfinished Pod. Their commands aren't in the script, so the steps' texts must
 # make sense without their output. A correct command runs at the turn's start time, even after incorrect attempts.
+formatVersion: 1
 name: pod-creation
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:

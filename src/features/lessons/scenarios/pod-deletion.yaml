@@ -1,6 +1,7 @@
 # Follows a Pod's deletion through the rows of the command's walkthrough: one write, then three parallel paths. Later
 # chapters add a preStop hook, a process that ignores SIGTERM, a finalizer and `--force`.
 # The shop has its own image, because nginx and httpd set a stop signal other than SIGTERM.
+formatVersion: 1
 name: pod-deletion
 title: { en: What happens when you delete a Pod?, zh-CN: 删除一个 Pod，会发生什么？ }
 about:

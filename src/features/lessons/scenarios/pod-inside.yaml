@@ -1,4 +1,5 @@
 # Two containers share an IP address, a volume and a lifecycle. Covers the pause container and the limits of that sharing.
+formatVersion: 1
 name: pod-inside
 title: { en: What’s inside a Pod?, zh-CN: Pod 里面有什么？ }
 about:

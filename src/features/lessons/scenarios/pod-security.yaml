@@ -1,4 +1,5 @@
 # Reduces a Pod's privileges step by step, then enforces the `restricted` standard in its namespace.
+formatVersion: 1
 name: pod-security
 title: { en: 'Pod security: what may a container do?', zh-CN: Pod 安全：容器有哪些权限？ }
 about:

@@ -1,4 +1,5 @@
 # Traces a packet through a bridge and a VXLAN tunnel, then stops flanneld, blocks the port and switches to direct routing.
+formatVersion: 1
 name: pod-to-pod
 title: { en: 'CNI: how do Pods communicate across nodes?', zh-CN: CNI：Pod 如何跨节点通信？ }
 about:

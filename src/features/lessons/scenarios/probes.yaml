@@ -1,5 +1,6 @@
 # Covers the three probe types. A brief database outage affects two instances of the shop: one has only a readiness probe,
 # while the other also has a liveness probe with the same check.
+formatVersion: 1
 name: probes
 title: { en: 'Liveness and readiness probes: is your app healthy?', zh-CN: 存活探针与就绪探针：应用正常吗？ }
 about:

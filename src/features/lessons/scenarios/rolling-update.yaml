@@ -1,4 +1,5 @@
 # A rolling update under load scales one ReplicaSet up and another down. An update to a nonexistent image is then rolled back.
+formatVersion: 1
 name: rolling-update
 title: { en: 'Rolling updates: how do you avoid downtime?', zh-CN: 滚动更新：如何不停机发布？ }
 about:

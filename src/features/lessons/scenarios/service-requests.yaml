@@ -1,4 +1,5 @@
 # Covers a Service's ClusterIP, endpoints and proxy rules, then a Pod failure under load and a mistyped selector.
+formatVersion: 1
 name: service-requests
 title: { en: 'Services: how does traffic reach your Pods?', zh-CN: Service：流量如何到达 Pod？ }
 about:

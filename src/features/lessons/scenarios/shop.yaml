@@ -1,5 +1,6 @@
 # The start page's cluster: a Deployment with one replica per node, and visitors who reach it through a load balancer.
 # It isn't a lesson, because it has no chapters.
+formatVersion: 1
 name: shop
 title: { en: A running shop, zh-CN: 营业中的小店 }
 about:

@@ -1,4 +1,5 @@
 # A crash erases a file in the container, replacing the Pod erases one in an emptyDir, and a node failure blocks access to one on a PVC.
+formatVersion: 1
 name: volumes
 title: { en: 'Volumes and PVCs: which data outlives a Pod?', zh-CN: 存储卷与 PVC：Pod 删了，数据还在吗？ }
 about:

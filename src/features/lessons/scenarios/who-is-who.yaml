@@ -1,4 +1,5 @@
 # Introduces the cluster's components, then stops each control plane component to show what depends on it.
+formatVersion: 1
 name: who-is-who
 title: { en: 'Cluster architecture: which component does what?', zh-CN: 集群架构：各组件负责什么？ }
 about:

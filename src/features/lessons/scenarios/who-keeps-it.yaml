@@ -1,4 +1,5 @@
 # Compares a bare Pod with five workload controllers: Deployment, StatefulSet, DaemonSet, Job and CronJob.
+formatVersion: 1
 name: who-keeps-it
 title: { en: 'Workloads: what replaces a deleted Pod?', zh-CN: 工作负载：删了 Pod，怎么又来一个？ }
 about:

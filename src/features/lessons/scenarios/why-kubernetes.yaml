@@ -1,4 +1,5 @@
 # Compares Docker on one machine with Kubernetes on three nodes when a container crashes and when machines lose power.
+formatVersion: 1
 name: why-kubernetes
 title: { en: Docker works. Why Kubernetes?, zh-CN: 有了 Docker，为什么还要 Kubernetes？ }
 about:

@@ -1,4 +1,5 @@
 # Covers scheduling criteria: resource requests rather than usage, taints, labels, free capacity and spreading replicas.
+formatVersion: 1
 name: why-this-node
 title: { en: 'Scheduling: why did my Pod land on this node?', zh-CN: Pod 为什么调度到这个节点？ }
 about:

@@ -43,6 +43,22 @@ export function renameField(fields: Fields, oldName: string, newName: string): F
   return value === undefined || newName in fields ? fields : { ...others, [newName]: value }
 }
 
+/**
+ * Migrates each object in the list under `key`. Any other value is left unchanged, so that the schema reports
+ * it.
+ */
+export function migrateItems(fields: Fields, key: string, migrate: (item: Fields) => Fields): Fields {
+  const items = fields[key]
+  if (!Array.isArray(items)) return fields
+  return { ...fields, [key]: items.map((item: unknown) => (isJsonObject(item) ? migrate(item) : item)) }
+}
+
+/** Like `migrateItems`, for a single object. */
+export function migrateChild(fields: Fields, key: string, migrate: (child: Fields) => Fields): Fields {
+  const child = fields[key]
+  return isJsonObject(child) ? { ...fields, [key]: migrate(child) } : fields
+}
+
 /** Returns the current version of a record, which isn't validated yet. */
 export function migrateRecord(
   { version, migrations }: Omit<RecordFormat<unknown>, 'schema'>,
