@@ -403,6 +403,14 @@ export class SessionBackend {
     return player.playing || lesson.isAnimating || lesson.isPlayingAttempt || this.isSettingUp
   }
 
+  /** Changes whenever playback reaches a step or stops. A page that is behind still gets a frame then. */
+  get stepKey(): string {
+    if (this.current === null) return ''
+    const { step, phase, challenge } = this.current.lesson.view() ?? {}
+    const { id, caption } = this.controls.player.follower.view()?.walkthrough ?? {}
+    return [this.playing, this.isSettingUp, step, phase, challenge?.outcome, id, caption?.key].join()
+  }
+
   /** True while the user waits for an exercise's scripts. */
   get isSettingUp(): boolean {
     return this.current?.practice?.isSettingUp === true

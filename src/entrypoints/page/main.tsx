@@ -6,6 +6,7 @@ import '../../ui/design/tokens.css'
 import '../../ui/design/base.css'
 import { connectWorker } from '../../ui/store/backend-connection.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
+import { afterPaint } from './after-paint.ts'
 import { boot } from './boot.ts'
 import { withRestoreNotice } from './restore-notice.ts'
 import { RootPage } from './root-page.tsx'
@@ -16,7 +17,7 @@ const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
 setWorkerFactory(createWorker)
 installStylesheetRetry()
-const startBackend = () => withRestoreNotice(connectWorker(startWorker()))
+const startBackend = () => withRestoreNotice(connectWorker(startWorker(), afterPaint))
 // Avoid top-level await, because a chunk that is loaded during boot may import this module.
 Promise.all([boot(startBackend), import('./render.tsx')]).then(([Page, { render }]) =>
   render(root, <RootPage initialPage={Page} />),

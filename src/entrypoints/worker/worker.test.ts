@@ -5,9 +5,11 @@ import { startWorker } from './testing/start-worker.ts'
 const postedMessages: BackendMessage[] = []
 vi.stubGlobal('name', JSON.stringify({ id: 0, name: 'kinds', arguments: [] }))
 const worker = await startWorker()
-worker.addEventListener('message', (event) =>
-  postedMessages.push((event as MessageEvent<BackendMessage>).data),
-)
+worker.addEventListener('message', (event) => {
+  const { data } = event as MessageEvent<BackendMessage>
+  postedMessages.push(data)
+  if (data.type === 'frame') worker.postMessage({ type: 'frame-shown', frameNumber: data.frameNumber })
+})
 
 let lastId = 0
 

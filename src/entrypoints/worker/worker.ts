@@ -19,6 +19,7 @@ import { isReadOnlyCall } from '../backend/read-only-calls.ts'
 import type { SessionBackend } from '../backend/session-backend.ts'
 import { BusyReporter } from './busy-reporter.ts'
 import { Downloader, downloadChunks, prefetch } from './downloads.ts'
+import { FrameOutbox } from './frame-outbox.ts'
 import { LINK_LIMITS, LinkBudget, SESSION_LIMITS } from './link-budget.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 import { ServedCluster } from './served-cluster.ts'
@@ -108,17 +109,30 @@ const startPrefetch = singleFlight(async () => {
   })
 })
 
+const outbox = new FrameOutbox(post)
 let lastFrameAt = 0
-/** True if the cursor has moved since the last frame. */
-let isStale = false
+let lastStepKey = ''
+/** True if the cursor has moved since the last frame, and `isDue` once that frame is old enough to replace. */
+let staleness: 'isFresh' | 'isStale' | 'isDue' = 'isFresh'
 
-async function postFrame(): Promise<void> {
+/** Resolves once a call's frame has been sent. A frame of playback may still be waiting for the page. */
+async function postFrame(cause: 'call' | 'playback'): Promise<void> {
   const now = performance.now()
-  const [frame, snapshot] = await host.run((backend) => [backend.frame(), backend.snapshot(now)] as const)
-  if (snapshot !== undefined) post({ type: 'snapshot', snapshot })
-  if (frame !== undefined) post({ type: 'frame', frame })
+  staleness = 'isFresh'
+  const [frame, snapshot, stepKey] = await host.run(
+    (backend) => [backend.frame(), backend.snapshot(now), backend.stepKey] as const,
+  )
   lastFrameAt = performance.now()
-  isStale = false
+  lastStepKey = stepKey
+  if (snapshot !== undefined) post({ type: 'snapshot', snapshot })
+  if (frame === undefined) return
+  return cause === 'call' ? outbox.sendUrgently(frame) : outbox.send(frame)
+}
+
+function acknowledgeFrame(frameNumber: number): void {
+  outbox.acknowledge(frameNumber)
+  if (staleness === 'isDue' && outbox.isEmpty)
+    postFrame('playback').catch((error: unknown) => reportError(error))
 }
 
 /** Simulates the rest of a story, or the next lesson step, in short slices while the user reads. */
@@ -130,17 +144,20 @@ const startLookahead = singleFlight(async () => {
     isDone = await host.run((backend) => backend.simulateAhead(() => performance.now() > deadline))
   }
   // A story's outline has grown.
-  if (slices > 1) await postFrame()
+  if (slices > 1) await postFrame('playback')
 })
 
 async function tick(now: number, millis: number): Promise<void> {
-  if (await host.run((backend) => backend.tick(millis))) isStale = true
+  if ((await host.run((backend) => backend.tick(millis))) && staleness === 'isFresh') staleness = 'isStale'
   const isBehind = performance.now() - now > TICK_MILLIS
   const isFrameDue = await host.run(({ playing, frameMillis, pauseMillis }) => {
     const minIntervalMillis = Math.max(frameMillis, isBehind ? pauseMillis : 0)
     return !playing || now - lastFrameAt >= minIntervalMillis
   })
-  if (isStale && isFrameDue) await postFrame()
+  if (staleness === 'isFresh' || !isFrameDue) return
+  staleness = 'isDue'
+  const beginsStep = (backend: SessionBackend): boolean => backend.stepKey !== lastStepKey
+  if (outbox.isEmpty || (!outbox.isFull && (await host.run(beginsStep)))) await postFrame('playback')
 }
 
 const startClock = singleFlight(async () => {
@@ -176,7 +193,7 @@ async function handleCall(message: CallMessage, releaseQueue: () => void): Promi
     if (name.startsWith('open')) return
     releaseQueue()
     // The views index the rebuilt branch now, while the download is in progress.
-    if (!isReadOnlyCall(name)) postFrame().catch((error: unknown) => reportError(error))
+    if (!isReadOnlyCall(name)) postFrame('call').catch((error: unknown) => reportError(error))
   }
   const run = (): Promise<unknown> => runCall(message, onWait)
   const response = await (OVERTAKING_CALLS.includes(name) ? run() : busy.track(run)).then(
@@ -185,10 +202,11 @@ async function handleCall(message: CallMessage, releaseQueue: () => void): Promi
   )
   const hasSimulationFailed = response.type === 'error' && response.error.code === 'Failure'
   // Read-only calls must not trigger a frame, or a page that makes one on every frame would loop forever.
-  if (!isReadOnlyCall(name) || hasSimulationFailed) await postFrame()
+  const frameSent = !isReadOnlyCall(name) || hasSimulationFailed ? postFrame('call') : null
+  startClock()
+  await frameSent
   post(response)
   if (name.startsWith('open')) startPrefetch()
-  startClock()
 }
 
 // Calls are handled in order, except that one that misses a module lets later ones pass. The initial timeout defers
@@ -229,6 +247,7 @@ function receive(message: unknown): void {
   if (type === 'retry-download') downloader.retry()
   if (type === 'raise-budget') budget.raise()
   if (type === 'ping') budget.report()
+  if (type === 'frame-shown') acknowledgeFrame(Number(getNested(message, 'frameNumber')) || 0)
   // Ignore malformed messages, because there is no caller to respond to.
   if (!isCall(message)) return
   const overtakes = isBetweenSlices && OVERTAKING_CALLS.includes(message.name)

@@ -452,11 +452,23 @@ export interface CallError {
 export type BackendMessage =
   | { readonly type: 'answer'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: CallError }
-  | { readonly type: 'frame'; readonly frame: Frame }
+  /** The page responds with `FrameShown` after its next paint, or at once if a call is waiting (`isUrgent`). */
+  | {
+      readonly type: 'frame'
+      readonly frame: Frame
+      readonly frameNumber: number
+      readonly isUrgent: boolean
+    }
   /** Precedes the frame that shows the same state. */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** Progress towards the first frame, from 0 to 1. A large cluster takes a while. */
   | { readonly type: 'opening'; readonly progress: number }
+
+/** Acknowledges all frames up to this one. */
+export interface FrameShown {
+  readonly type: 'frame-shown'
+  readonly frameNumber: number
+}
 
 /** The error code of a call that was canceled while it waited for a download. The call has had no effect. */
 export const WITHDRAWN = 'Withdrawn'

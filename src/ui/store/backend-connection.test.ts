@@ -43,7 +43,7 @@ test('delivers frames to listeners and ignores unknown messages', () => {
   connectWorker(worker).onFrame((frame) => frames.push(frame))
   worker.dispatchEvent(new MessageEvent('message', { data: 'hello' }))
   const frame = { reset: true } as Frame
-  worker.emit({ type: 'frame', frame })
+  worker.emit({ type: 'frame', frame, frameNumber: 1, isUrgent: false })
   expect(frames).toEqual([frame])
 })
 

@@ -8,6 +8,7 @@ import type {
   CallMessage,
   CallName,
   CallResult,
+  FrameShown,
 } from '../../session/protocol/calls.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
 import type { Snapshot } from '../../session/protocol/snapshot.ts'
@@ -48,7 +49,11 @@ export interface WorkerLike {
   addEventListener(type: 'message' | 'error' | 'messageerror', listener: (event: Event) => void): void
 }
 
-export function connectWorker(worker: WorkerLike): BackendConnection {
+/** @param afterPaint calls back once the page has shown what it has received, and is ready for more */
+export function connectWorker(
+  worker: WorkerLike,
+  afterPaint: (callback: () => void) => void = queueMicrotask,
+): BackendConnection {
   const pendingCalls = new Map<number, PendingCall>()
   const frameListeners: ((frame: Frame) => void)[] = []
   const snapshotListeners: ((snapshot: Snapshot) => void)[] = []
@@ -73,7 +78,13 @@ export function connectWorker(worker: WorkerLike): BackendConnection {
       return
     }
     if (message.type === 'frame') {
-      for (const listener of frameListeners) listener(message.frame)
+      const { frame, frameNumber, isUrgent } = message
+      const acknowledge = (): void =>
+        worker.postMessage({ type: 'frame-shown', frameNumber } satisfies FrameShown)
+      // Do this first, so that a listener that throws doesn't stop the frames.
+      if (isUrgent) acknowledge()
+      else afterPaint(acknowledge)
+      for (const listener of frameListeners) listener(frame)
       return
     }
     if (message.type === 'opening') {
