@@ -26,6 +26,17 @@ test.each([
   expect(lint({ 'src/ui/design/a.tsx': code })).toEqual([])
 })
 
+test.each([
+  ['p:has(b) > :not(i)', 1],
+  ['p:not(:has(b[title="a b"])) *', 1],
+  ['p:has(b) i > :disabled', 1],
+  ['p:has(b) > [disabled]', 0],
+  ['p:has(b) ~ *', 0],
+  ['p > :has(> b)', 0],
+])('%s has %i descendants after :has() without a name', (selector, count) => {
+  expect(lint({ 'src/ui/design/a.css': `${selector} { color: red }` })).toHaveLength(count)
+})
+
 test('a drawing may use custom sizes', () => {
   expect(lint({ 'src/ui/drawing/shapes/a.tsx': '<text fontSize={12} />' })).toEqual([])
 })

@@ -104,6 +104,31 @@ function checkTokenUsage({ path, text }: SourceFile): readonly string[] {
   return violations
 }
 
+/** Empties the brackets of a selector, except that a pair that contains `:has()` becomes `:has`. */
+function flattenSelector(selector: string): string {
+  const flattened = selector
+    .replace(/\[[^\]]*\]/g, '[]')
+    .replace(/\([^()]*\)/g, (group) => (group.includes(':has') ? ':has' : ''))
+  return flattened.includes('(') ? flattenSelector(flattened) : flattened
+}
+
+/**
+ * Chromium shares one list of affected descendants among all `:has()` rules. If one of them styles descendants that
+ * it doesn't name, adding any element restyles nearly the whole page, which takes longer than a frame.
+ */
+function checkHasSelectors({ path, text }: SourceFile): readonly string[] {
+  const violations: string[] = []
+  parseCss(text).walkRules((rule) => {
+    if (rule.parent?.type === 'atrule' && 'params' in rule.parent && rule.parent.params === 'print') return
+    for (const selector of rule.selectors)
+      if (/:has\S*\s(?:.*[^+~\s]\s+|\s*)[*:][^\s.[]*$/s.test(flattenSelector(selector)))
+        violations.push(
+          `${formatLocation(path, rule)}: name the descendant after :has() by a class or an attribute.`,
+        )
+  })
+  return violations
+}
+
 /**
  * Splits a file's string literals into possible class names. One that ends in a hyphen, as in `mark-${kind}`,
  * is a class prefix.
@@ -177,5 +202,10 @@ export function findDesignViolations(files: readonly SourceFile[]): readonly str
   const uiFiles = files.filter(({ path }) => partOf(path) !== undefined && !isTest(path))
   const sheets = uiFiles.filter(({ path }) => path.endsWith('.css'))
   const code = uiFiles.filter(({ path }) => isCode(path))
-  return [...code.flatMap(checkCode), ...sheets.flatMap(checkTokenUsage), ...checkClasses(sheets, code)]
+  return [
+    ...code.flatMap(checkCode),
+    ...sheets.flatMap(checkTokenUsage),
+    ...sheets.flatMap(checkHasSelectors),
+    ...checkClasses(sheets, code),
+  ]
 }
