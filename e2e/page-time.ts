@@ -17,10 +17,11 @@ export const isClockRunning = (page: Page): Promise<boolean> =>
     return false
   })
 
-/** Returns true if the markup of the elements changes within 30 animation frames. */
+/** Returns true if the position or the markup of the elements changes within 30 animation frames. */
 export const areMoving = (elements: Locator): Promise<boolean> =>
   elements.evaluateAll(async (list) => {
-    const read = (): string => list.map(({ isConnected, outerHTML }) => isConnected && outerHTML).join()
+    const read = (): string =>
+      JSON.stringify(list.map((item) => item.isConnected && [item.outerHTML, item.getBoundingClientRect()]))
     const before = read()
     for (let frame = 0; frame < 30; frame++) {
       await new Promise(requestAnimationFrame)

@@ -42,6 +42,8 @@ import { simulateForCall } from './simulate-ahead.ts'
 import { Snapshotter } from './snapshots.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
+/** At rest, the start page changes only its request counts. */
+const RESTING_FRAME_MILLIS = 500
 /** Frames only show the progress of an exercise's setup, and each one delays its end. */
 const SETUP_FRAME_MILLIS = 500
 /** Above this Pod count the real-time frame rate is halved, because frames are slow to render. */
@@ -432,6 +434,7 @@ export class SessionBackend {
     const { controls, lesson, session } = this.current ?? {}
     const isRealTime = controls?.player.showsMessages === false && lesson?.isAnimating === false
     if (!isRealTime || session?.branch.world.scale.slowsMessages !== true) return 0
+    if (controls?.player.isGuided === true && session.actions.length === 0) return RESTING_FRAME_MILLIS
     const podCount = session.branch.diagram.at(session.length).pods.size
     return podCount > MANY_PODS ? 2 * REAL_TIME_FRAME_MILLIS : REAL_TIME_FRAME_MILLIS
   }

@@ -10,9 +10,10 @@ test.each([
   const timeAt = createAnimationClock()
   const { seconds } = timeAt(RUNNING, 0)
   expect(timeAt(RUNNING, 1_000)).toEqual({ seconds: seconds + 1, isPaused: false })
-  expect(timeAt(stoppedClock, 2_000)).toEqual({ seconds: seconds + 1, isPaused: true })
+  expect(timeAt(stoppedClock, 2_000)).toEqual({ seconds: seconds + 2, isPaused: true })
+  expect(timeAt(stoppedClock, 3_000).seconds).toBe(seconds + 2)
   timeAt(RUNNING, 60_000)
-  expect(timeAt(RUNNING, 61_000).seconds).toBe(seconds + 2)
+  expect(timeAt(RUNNING, 61_000).seconds).toBe(seconds + 3)
 })
 
 test('six times the load gives about five times the density, which keeps growing with the load', () => {

@@ -2,6 +2,7 @@
 // the simulation speed can vary from microseconds to minutes within one lesson step.
 
 import type { ClockView } from '../../../session/protocol/frame.ts'
+import { prefersReducedMotion } from '../../store/reduced-motion.ts'
 
 export interface AnimationTime {
   /** The wall-clock seconds for which the animation has run. */
@@ -21,7 +22,8 @@ export function createAnimationClock(): (
   let lastMillis: number | null = null
   return ({ playing, isSuspended }, screenMillis) => {
     const isPaused = !playing || isSuspended
-    if (!isPaused && lastMillis !== null) seconds += (screenMillis - lastMillis) / 1000
+    // The clients have kept moving until the pause.
+    if (lastMillis !== null) seconds += (screenMillis - lastMillis) / 1000
     lastMillis = isPaused ? null : screenMillis
     return { seconds, isPaused }
   }
@@ -34,12 +36,7 @@ const animationClock = createAnimationClock()
  * motion.
  */
 export const getAnimationTime = (clock: ClockView, screenMillis: number): AnimationTime =>
-  animationClock(
-    window.matchMedia('(prefers-reduced-motion: reduce)').matches
-      ? { playing: false, isSuspended: false }
-      : clock,
-    screenMillis,
-  )
+  animationClock(prefersReducedMotion() ? { playing: false, isSuspended: false } : clock, screenMillis)
 
 /** Under light load, each animated client represents this many requests. */
 const REQUESTS_PER_CLIENT = 3

@@ -51,11 +51,24 @@ export function buildArrowHead(from: Point, tip: Point, size: number): string {
 /** One polyline per connection. A request that a Pod forwards has two. */
 export type Route = readonly (readonly Point[])[]
 
+const listSegments = (route: Route): readonly (readonly [from: Point, to: Point])[] =>
+  route.flatMap((points) => points.slice(1).map((to, index) => [points[index] ?? to, to] as const))
+
+/** Returns both ends of each segment, with the fraction (0 to 1) of the route's length at which they lie. */
+export function listRouteCorners(route: Route): readonly (Point & { readonly fraction: number })[] {
+  const segments = listSegments(route)
+  const length = segments.reduce((sum, [from, to]) => sum + distance(from, to), 0) || 1
+  let covered = 0
+  return segments.flatMap(([from, to]) => {
+    const start = { ...from, fraction: covered / length }
+    covered += distance(from, to)
+    return [start, { ...to, fraction: covered / length }]
+  })
+}
+
 /** Returns the point at a fraction (0 to 1) of the route's length, or undefined for an empty route. */
 export function getPointOnRoute(route: Route, fraction: number): Point | undefined {
-  const segments = route.flatMap((points) =>
-    points.slice(1).map((to, index) => [points[index] ?? to, to] as const),
-  )
+  const segments = listSegments(route)
   let remaining = fraction * segments.reduce((length, [from, to]) => length + distance(from, to), 0)
   for (const [from, to] of segments) {
     const segmentFraction = remaining / (distance(from, to) || 1)

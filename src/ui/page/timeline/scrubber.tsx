@@ -145,7 +145,8 @@ function useLiveCursor(track: { readonly current: HTMLDivElement | null }): void
       const text = (isRunning ? formatClockTime : formatExactTime)(at, timeline.start)
       if (time !== null && time.textContent !== text) time.textContent = text
     }
-    return clock.rate !== 0
+    // In real time, the backend's frames move the cursor often enough.
+    return clock.rate !== 0 && !isRunning ? 0 : null
   })
 }
 

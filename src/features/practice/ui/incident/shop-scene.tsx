@@ -103,7 +103,7 @@ function Figures({ service }: { readonly service: string }) {
   }
   usePaint((now) => {
     const group = groupRef.current
-    if (group === null) return false
+    if (group === null) return null
     const isStatic = prefersReducedMotion()
     const clock = isStatic ? STATIC_FRAME_SECONDS : now / 1000
     const newestIndex = Math.floor(clock / SPAWN_INTERVAL_SECONDS)
@@ -127,7 +127,7 @@ function Figures({ service }: { readonly service: string }) {
     while (group.children.length > figures.length) group.lastChild?.remove()
     for (const cachedIndex of outcomes.keys())
       if (cachedIndex < newestIndex - MAX_CACHED_OUTCOMES) outcomes.delete(cachedIndex)
-    return !isStatic
+    return isStatic ? null : 0
   })
   return <g ref={groupRef} />
 }

@@ -23,7 +23,7 @@ import { useFigure } from '../use-figure.ts'
 import type { MessageLabelLayout } from './message-label.ts'
 import { layOutMessageLabel } from './message-label.ts'
 import type { VisibleMessage } from './messages-in-flight.ts'
-import { listVisibleMessages } from './messages-in-flight.ts'
+import { listVisibleMessages, mayMessagesMove } from './messages-in-flight.ts'
 import type { Route } from './routes.ts'
 import { routeMessage } from './routes.ts'
 
@@ -43,7 +43,7 @@ function useVisibleMessages(): readonly VisibleMessage[] {
         .filter(({ label }) => label !== null)
         .map((message) => ({ ...message, progress: 1 }))
       setMessagesJson(JSON.stringify(prefersReducedMotion() ? staticMessages : messages))
-      frameId = view.clock.playing ? requestAnimationFrame(update) : 0
+      frameId = mayMessagesMove(view) ? requestAnimationFrame(update) : 0
     }
     update()
     const unsubscribe = useView.subscribe(() => {

@@ -41,6 +41,16 @@ const MAX_LABELS = 4
 const progressBetween = (from: number, to: number, now: number): number =>
   to <= from ? 1 : clamp((now - from) / (to - from), 0, 1)
 
+/** False if `listVisibleMessages` can't change before the backend's next frame. */
+export function mayMessagesMove(view: View): boolean {
+  const { clock, flights } = view
+  if (!clock.playing || clock.isSuspended) return false
+  if (getActiveLesson(view) !== null) return true
+  const isInFlight = flights.some(({ level }) => level === 'story')
+  const isUnderway = selectExplained(view)?.messages.some(({ arrivesAt }) => arrivesAt > clock.now) === true
+  return clock.rate !== 0 && (isInFlight || isUnderway)
+}
+
 export function listVisibleMessages(view: View, screenNow: number): readonly VisibleMessage[] {
   const walkthrough = selectExplained(view)
   const lesson = getActiveLesson(view)
