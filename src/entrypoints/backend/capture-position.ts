@@ -7,7 +7,10 @@ export function capturePosition({ follower, session }: Player): WalkthroughPosit
   const { command, pod, showsCreation } = follower
   const at = session.cursor - session.bootedAt
   const showsEveryMessage = follower.view()?.walkthrough?.story?.showsEveryMessage || undefined
-  if (command === null) return { at, showsCreation, showsEveryMessage }
+  if (command === null) {
+    const story = follower.findNodeStory()
+    return { at, showsCreation, showsEveryMessage, nodeStep: story?.outline.stops[story.index]?.id }
+  }
   const { walkthrough, stops } = command.outline
   const step = stops[command.index]?.id ?? null
   return {

@@ -346,8 +346,8 @@ export class SessionBackend {
   /** Uses idle time to simulate a story or the lesson ahead. Returns true when there is nothing left to do. */
   simulateAhead(shouldYield: () => boolean): boolean {
     if (this.current === null || this.playing || this.current.frameBuilder.failure !== null) return true
-    const { follower } = this.controls.player
-    const playhead = follower.playhead ?? (follower.options && follower.findNodeStory())
+    const { follower, isGuided } = this.controls.player
+    const playhead = follower.playhead ?? (follower.options && follower.findNodeStory(isGuided))
     if (playhead === null || playhead.outline.isFinal)
       return this.current.lesson.presimulateNextStep(shouldYield)
     try {

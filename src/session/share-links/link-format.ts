@@ -106,6 +106,7 @@ const sharedSession = z.strictObject({
       at: intInRange(0, LIMITS.linkMicros),
       showsCreation: z.boolean(),
       showsEveryMessage: z.optional(z.boolean()),
+      nodeStep: z.optional(boundedString(LIMITS.name)),
       command: z.optional(
         z.strictObject({
           seq: z.int(),

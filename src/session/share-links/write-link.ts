@@ -26,6 +26,8 @@ export interface WalkthroughPosition {
   readonly at: number
   readonly showsCreation: boolean
   readonly showsEveryMessage?: boolean | undefined
+  /** The step's ID in the story of a node's switch, where two steps can have the same time. */
+  readonly nodeStep?: string | undefined
   /** Absent in a planned walkthrough, which depends only on the time. */
   readonly command?: {
     readonly seq: number

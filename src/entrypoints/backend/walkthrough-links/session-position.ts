@@ -28,6 +28,14 @@ function restoreCommand(
   player.session.goTo(at)
 }
 
+function restoreNodeStep({ follower, session }: Player, step: string): void {
+  const story = follower.findNodeStory(true)
+  story?.settleLookAhead()
+  const index = story?.outline.stops.findIndex(({ id, at }) => id === step && at === session.cursor) ?? -1
+  // Between two steps, the time alone identifies the position.
+  if (index >= 0) story?.show(index)
+}
+
 /** Pauses at the position. If another release wrote the link, the command may not be found, and is then skipped. */
 export function restorePosition(controls: PlaybackControls, position: WalkthroughPosition): void {
   const { session, follower, isGuided } = controls.player
@@ -39,6 +47,7 @@ export function restorePosition(controls: PlaybackControls, position: Walkthroug
     // Outside the start page, only a replay shows the steps.
     if (!isGuided) controls.player.beginReplay(at)
     session.goTo(at)
+    if (position.nodeStep !== undefined) restoreNodeStep(controls.player, position.nodeStep)
   } else {
     try {
       restoreCommand(controls, position.command, at, showsEveryMessage)

@@ -63,6 +63,7 @@ function selectOutline({ title, status, caption, rounds, steps, story, command }
     line: command?.line ?? null,
     status,
     isNumbered: story === null || story.showsEveryMessage,
+    isComplete: story?.isComplete !== false,
     action: caption.action,
     isBad:
       status === 'blocked' || status === 'outage' || /blocked|rejected|failed/.test(command?.outcome ?? ''),
@@ -101,6 +102,8 @@ export function WalkthroughSlide() {
   if (outline === null) return null
   const { rounds, status, action } = outline
   const position = rounds.findIndex(({ state }) => state === 'now') + 1
+  // The 13 steps have their own numbers in the heading, and a story's total grows until it is complete.
+  const hasCount = position > 0 && !outline.isNumbered && outline.isComplete
   const isOver = status === 'over'
   const tone = outline.isBad && status !== 'running' ? 'bad' : isOver ? 'good' : undefined
   const step = (direction: 1 | -1): void => {
@@ -145,8 +148,7 @@ export function WalkthroughSlide() {
               label: translate(round.title),
               go: () => jumpToStep(round.step),
             }))}
-            // The 13 steps have their own numbers in the heading.
-            count={position === 0 || outline.isNumbered ? null : stepOf(position, rounds.length)}
+            count={hasCount ? stepOf(position, rounds.length) : null}
           />
         }
         next={typedCommandButton ?? next}
