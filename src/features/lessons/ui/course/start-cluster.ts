@@ -135,7 +135,7 @@ async function runCommand(line: string, wasTyped: boolean): Promise<void> {
 
 async function runTypedLine(line: string): Promise<void> {
   const { isQuestion, isRead, searchFor } = await loadLineTools()
-  if (isQuestion(line)) return searchFor(line)
+  if (!line.includes('\n') && isQuestion(line)) return searchFor(line)
   if (!isRead(line)) return runCommand(line, true)
   holdStep()
   useOutput.setState({ output: await call('read', line) })

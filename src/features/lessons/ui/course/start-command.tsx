@@ -2,7 +2,7 @@
 // page. Typing pauses a story.
 
 import './start-command.css'
-import type { FormEvent, KeyboardEvent } from 'react'
+import type { ClipboardEvent, FormEvent, KeyboardEvent } from 'react'
 import { useRef, useState } from 'react'
 import { Input } from '../../../../ui/design/controls/field.tsx'
 import { VERBATIM_INPUT } from '../../../../ui/design/verbatim-input.ts'
@@ -16,6 +16,9 @@ import { holdStep } from '../../../../ui/views/architecture/walkthrough/navigati
 import { enterLine, loadLineTools, usePendingAction } from './start-cluster.ts'
 
 const HISTORY_KEYS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 }
+
+/** Stands for a pasted line break, which an input can't contain. */
+const LINE_BREAK = '⏎'
 
 const OWNS_ITS_KEYS = 'input, textarea, select, [contenteditable="true"], [role="menu"], [role="dialog"]'
 
@@ -55,7 +58,7 @@ export function StartCommand() {
     if (line === '') return
     const lines = [...history.current.lines.slice(0, -1).filter((other) => other !== line), line, '']
     history.current = { lines, index: lines.length - 1 }
-    enterLine(line)
+    enterLine(line.replaceAll(LINE_BREAK, '\n'))
     show('')
     // On a touch screen, the keyboard would cover the result.
     if (matchMedia('(pointer: coarse)').matches) event.currentTarget.querySelector('input')?.blur()
@@ -69,6 +72,16 @@ export function StartCommand() {
   const completeDraft = async (field: HTMLInputElement): Promise<void> => {
     const { line, candidates: matches } = await (await loadLineTools()).completeLine(draft)
     if (field.value === draft) show(line, matches.length > 1 ? matches : [])
+  }
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
+    const text = event.clipboardData.getData('text').trim()
+    if (!/[\r\n]/.test(text)) return
+    event.preventDefault()
+    const field = event.currentTarget
+    const [start, end] = [field.selectionStart ?? 0, field.selectionEnd ?? 0]
+    field.setRangeText(text.replaceAll(/\r\n?|\n/g, LINE_BREAK), start, end, 'end')
+    holdStep()
+    show(field.value)
   }
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     const steps = HISTORY_KEYS[event.key]
@@ -97,6 +110,7 @@ export function StartCommand() {
           show(target.value)
         }}
         onKeyDown={onKeyDown}
+        onPaste={onPaste}
       />
       <p aria-live="polite">
         {candidates.length === 0 ? null : <span className="visually-hidden">{completions}: </span>}

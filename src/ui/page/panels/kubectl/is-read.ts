@@ -7,7 +7,7 @@ const READ_COMMAND =
   /^(get|describe|logs|top|events|explain|version|cluster-info|api-\w+|auth (can-i|whoami)|rollout history)( |$)/
 const FILTER = /^(e?grep|head|tail|wc|sort|uniq|cut|awk|jq|base64)( |$)/
 /** A redirection, a list or a substitution may change something, and a watch doesn't end. */
-const HAS_EFFECTS = /[>;&`]|\$\(| (-w|--watch|--follow)\b|logs.* -f\b/
+const HAS_EFFECTS = /[>;&`\n]|\$\(| (-w|--watch|--follow)\b|logs.* -f\b/
 const NAMESPACE_FLAG = /^(-n|--namespace)[ =]\S+ /
 
 /** True if the line certainly changes nothing: a kubectl command that reads or is mistyped, and filters for its output. */
