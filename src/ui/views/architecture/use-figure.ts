@@ -234,7 +234,9 @@ export function useLaidOutFigure(stage: Stage, holdsColumns: boolean): ScaledFig
   useInsideChoice()
   const latestScene = useSelected((view) => buildScene(view, stage, requestedNode))
   const [heldScene, setHeldScene] = useState<Scene | null>(null)
-  if (holdsColumns !== (heldScene !== null)) setHeldScene(holdsColumns ? latestScene : null)
+  // A close-up draws the current story's Pod, so it can't outlast its own story.
+  const isOutdated = heldScene?.opened != null && heldScene.opened.id !== latestScene.opened?.id
+  if (holdsColumns !== (heldScene !== null) || isOutdated) setHeldScene(holdsColumns ? latestScene : null)
   const scene = useMemo(() => {
     const { nodes, hiddenNodeCount, watchers, bands, opened, recordLines } = heldScene ?? latestScene
     return { ...latestScene, nodes, hiddenNodeCount, watchers, bands, opened, recordLines }
