@@ -7,7 +7,11 @@ import type { Plugin, UserConfig } from 'vite'
 import { defineConfig, mergeConfig } from 'vite'
 import { BROWSER_CHECK_HTML } from './scripts/build/browser-support.mjs'
 import { chunkDownloads } from './scripts/build/chunk-downloads.ts'
-import { contentSecurityMeta, FROM_DISK_SCRIPT, securityHeaders } from './scripts/build/content-security.mjs'
+import {
+  contentSecurityMeta,
+  NOT_STARTED_SCRIPT,
+  securityHeaders,
+} from './scripts/build/content-security.mjs'
 import { staticPages } from './scripts/build/course/static-pages.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './scripts/build/licenses.ts'
 import { offline } from './scripts/build/offline.ts'
@@ -42,7 +46,7 @@ const contentSecurity: Plugin = {
       attrs: { 'http-equiv': 'Content-Security-Policy', content: contentSecurityMeta },
       injectTo: 'head-prepend',
     },
-    { tag: 'script', children: FROM_DISK_SCRIPT, injectTo: 'body' },
+    { tag: 'script', children: NOT_STARTED_SCRIPT, injectTo: 'body' },
   ],
 }
 

@@ -9,19 +9,24 @@ import { BROWSER_CHECK_SCRIPT } from './browser-support.mjs'
 const toHashSource = (script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`
 
 /**
- * Browsers don't load the modules of index.html over `file:`. In that case, this script shows a link to the
- * single-file build.
+ * Explains why the page hasn't started. Browsers don't load the modules of index.html over `file:`, so it links to the
+ * single-file build there. Otherwise a download has failed: that of the entry, or one that `main.tsx` reports.
  */
-export const FROM_DISK_SCRIPT = `if (location.protocol === 'file:') {
+export const NOT_STARTED_SCRIPT = `if (location.protocol === 'file:') {
   const note = document.getElementById('from-disk')
   for (const link of note.querySelectorAll('a')) link.href += location.search + location.hash
   note.hidden = false
-}`
+} else addEventListener('error', ({ target }) => {
+  if (target.tagName !== 'SCRIPT' && target.id !== 'root') return
+  const note = document.getElementById('not-downloaded')
+  note.querySelector('button').onclick = window.ononline = () => location.reload()
+  note.hidden = false
+}, true)`
 
 const directives = {
   'default-src': "'none'",
   // jq runs as WebAssembly. 'wasm-unsafe-eval' does not permit evaluating strings as code.
-  'script-src': `'self' 'wasm-unsafe-eval' ${toHashSource(FROM_DISK_SCRIPT)} ${toHashSource(BROWSER_CHECK_SCRIPT)}`,
+  'script-src': `'self' 'wasm-unsafe-eval' ${toHashSource(NOT_STARTED_SCRIPT)} ${toHashSource(BROWSER_CHECK_SCRIPT)}`,
   'worker-src': "'self'",
   // Exam tasks are shown in frames.
   'frame-src': "'self'",

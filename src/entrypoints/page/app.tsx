@@ -12,7 +12,6 @@ import { useStopAutoplayAtEnd } from '../../features/lessons/ui/lesson/use-readi
 import { isExamTask } from '../../features/practice/ui/exercise/exam-mode.ts'
 import { useIsPostmortemVisible } from '../../features/practice/ui/incident/incident-screen.ts'
 import { useIsCustomContent } from '../../ui/course/learning-path/content-source.ts'
-import { ErrorBoundary } from '../../ui/design/error-boundary.tsx'
 import { loadable } from '../../ui/design/loadable.tsx'
 import { LoadingBoundary } from '../../ui/design/loading-boundary.tsx'
 import { useTexts, useTranslate } from '../../ui/i18n/use-texts.ts'
@@ -43,7 +42,7 @@ import {
   WalkthroughPanel,
 } from './diagram-views.ts'
 import { Dialog } from './dialog-panel.tsx'
-import { BackendErrorPage, RenderErrorPage, SimulationFailureBanner } from './failure.tsx'
+import { BackendErrorPage, SimulationFailureBanner } from './failure.tsx'
 import { Header } from './header.tsx'
 import { Dock, loadLabComponents, Timeline } from './lab-components.ts'
 import { LastCommand } from './last-command.tsx'
@@ -121,12 +120,10 @@ export function App() {
   // `Page` reports a worker failure and offers a restart.
   const isDisconnected = useView(({ disconnectReason }) => disconnectReason !== null)
   return (
-    <ErrorBoundary fallback={(failure) => <RenderErrorPage {...failure} />}>
-      <LoadingBoundary>
-        {isReview && !isDisconnected ? <ReviewScreen diagram={<MainView />} /> : <Page />}
-        {isDisconnected ? null : <BusyIndicator />}
-      </LoadingBoundary>
-    </ErrorBoundary>
+    <LoadingBoundary>
+      {isReview && !isDisconnected ? <ReviewScreen diagram={<MainView />} /> : <Page />}
+      {isDisconnected ? null : <BusyIndicator />}
+    </LoadingBoundary>
   )
 }
 

@@ -1,5 +1,7 @@
 // Renders the open dialog panel, if any. Every page can open dialogs from its menu.
 
+import { useEffect } from 'react'
+import type { RenderFailure } from '../../ui/design/error-boundary.tsx'
 import { ErrorBoundary } from '../../ui/design/error-boundary.tsx'
 import { loadable } from '../../ui/design/loadable.tsx'
 import { LoadingBoundary } from '../../ui/design/loading-boundary.tsx'
@@ -8,6 +10,7 @@ import { panels } from '../../ui/page/panels/index.ts'
 import type { Panel } from '../../ui/page/panels/shared/panel.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
 import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../ui/store/mode.ts'
+import { notify } from '../../ui/store/notices.ts'
 
 export const Dialog = loadable(async () => (await import('../../ui/design/controls/dialog.tsx')).Dialog)
 
@@ -23,12 +26,23 @@ export function DialogPanel() {
   const dialogId = useMode((mode) => mode.dialog)
   const panel = [...panels, savedWork].find(({ id, placement }) => placement === 'dialog' && id === dialogId)
   return panel === undefined ? null : (
-    <ErrorBoundary key={panel.id} fallback={() => null}>
+    <ErrorBoundary key={panel.id} fallback={(failure) => <FailedDialog {...failure} />}>
       <LoadingBoundary>
         <OpenDialog panel={panel} />
       </LoadingBoundary>
     </ErrorBoundary>
   )
+}
+
+/** Closes the dialog, so that its button can try again. */
+function FailedDialog({ downloadError }: RenderFailure) {
+  const { notDownloaded, panelFailed } = useTexts().app
+  const message = downloadError === null ? panelFailed : notDownloaded
+  useEffect(() => {
+    notify(message)
+    openDialog(null)
+  }, [message])
+  return null
 }
 
 const OpenDialog = ({ panel }: { readonly panel: Panel }) => (

@@ -1,15 +1,13 @@
-// Displays internal errors: a violated simulator invariant, a worker that failed to start, or a component
-// that failed to render.
+// Displays internal errors: a violated simulator invariant, or a worker that failed to start.
 
 import './failure.css'
-import type { ReactNode } from 'react'
 import { Button } from '../../ui/design/controls/button.tsx'
-import type { RenderFailure } from '../../ui/design/error-boundary.tsx'
 import { TextWithCode } from '../../ui/design/sentence.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { openDialog } from '../../ui/store/mode.ts'
 import { useView } from '../../ui/store/view.ts'
 import { mayRestore, startOver } from './autosave/lazy.ts'
+import { FullPageError } from './error-page.tsx'
 
 export function SimulationFailureBanner() {
   const { app } = useTexts()
@@ -48,41 +46,5 @@ export function BackendErrorPage({ reason }: { readonly reason: string }) {
       {/* The saved session may be the cause. */}
       {mayRestore() ? <Button onClick={startOver}>{app.startOver}</Button> : null}
     </FullPageError>
-  )
-}
-
-const reload = (): void => window.location.reload()
-
-export function RenderErrorPage({ downloadError, reset }: RenderFailure) {
-  const { app } = useTexts()
-  if (downloadError === null)
-    return (
-      <FullPageError title={app.pageFailedTitle}>
-        <p>{app.pageBugDescription}</p>
-      </FullPageError>
-    )
-  // Only a reload helps if the browser remembers the failure, or if a new release has replaced the file.
-  const retry = (): void => void downloadError.retry().then(reset, reload)
-  return (
-    <FullPageError title={app.pageFailedTitle} onRetry={retry}>
-      <p>{app.pageFailedDescription}</p>
-    </FullPageError>
-  )
-}
-
-interface FullPageErrorProps {
-  readonly title: string
-  readonly onRetry?: () => void
-  readonly children: ReactNode
-}
-
-function FullPageError({ title, onRetry = reload, children }: FullPageErrorProps) {
-  const { app } = useTexts()
-  return (
-    <main className="full-page-error" role="alert">
-      <h1>{title}</h1>
-      {children}
-      <Button onClick={onRetry}>{app.retry}</Button>
-    </main>
   )
 }

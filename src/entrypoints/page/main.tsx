@@ -5,20 +5,26 @@ import '@fontsource-variable/jetbrains-mono/index.css'
 import '../../ui/design/tokens.css'
 import '../../ui/design/base.css'
 import { connectWorker } from '../../ui/store/backend-connection.ts'
+import { isDownloadFailure } from '../../ui/store/download.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
 import { afterPaint } from './after-paint.ts'
 import { boot } from './boot.ts'
+import { handleFailedDownloads } from './failed-downloads.ts'
 import { withRestoreNotice } from './restore-notice.ts'
 import { RootPage } from './root-page.tsx'
 import { createWorker, startWorker } from './start-worker.ts'
-import { installStylesheetRetry } from './stylesheet-retry.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
 setWorkerFactory(createWorker)
-installStylesheetRetry()
+handleFailedDownloads()
 const startBackend = () => withRestoreNotice(connectWorker(startWorker(), afterPaint))
 // Avoid top-level await, because a chunk that is loaded during boot may import this module.
-Promise.all([boot(startBackend), import('./render.tsx')]).then(([Page, { render }]) =>
-  render(root, <RootPage initialPage={Page} />),
+Promise.all([boot(startBackend), import('./render.tsx')]).then(
+  ([Page, { render }]) => render(root, <RootPage initialPage={Page} />),
+  (error: unknown) => {
+    // React and the texts may be what is missing, so index.html shows the message.
+    root.dispatchEvent(new Event('error'))
+    if (!isDownloadFailure(error)) throw error
+  },
 )

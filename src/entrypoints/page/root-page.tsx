@@ -7,11 +7,13 @@ import type { ComponentType } from 'react'
 import { create } from 'zustand'
 import { ExperimentPage } from '../../features/experiments/ui/lazy-page.ts'
 import { ReportPage } from '../../features/rehearsals/ui/lazy-page.ts'
+import { ErrorBoundary } from '../../ui/design/error-boundary.tsx'
 import { LoadingBoundary } from '../../ui/design/loading-boundary.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { PanelSlotsContext } from '../../ui/page/panels/shared/panel-slots.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { DialogPanel } from './dialog-panel.tsx'
+import { RenderErrorPage } from './error-page.tsx'
 import { panelSlots } from './panel-slots.ts'
 
 interface LabLoader {
@@ -56,7 +58,9 @@ interface Props {
 
 export const RootPage = ({ initialPage }: Props) => (
   <PanelSlotsContext value={panelSlots}>
-    <CurrentPage initialPage={initialPage} />
+    <ErrorBoundary fallback={(failure) => <RenderErrorPage {...failure} />}>
+      <CurrentPage initialPage={initialPage} />
+    </ErrorBoundary>
     <DialogPanel />
   </PanelSlotsContext>
 )

@@ -13,6 +13,14 @@ export class DownloadError extends Error {
   }
 }
 
+const downloadFailures = new WeakSet<object>()
+
+/** Records that a failed request caused this error, whose own message differs between browsers and helps nobody. */
+export const markDownloadFailure = (error: Error): void => void downloadFailures.add(error)
+
+export const isDownloadFailure = (error: unknown): boolean =>
+  error instanceof DownloadError || (error instanceof Error && downloadFailures.has(error))
+
 export interface Download<Value> {
   /**
    * Returns the same promise for each call. After a failure, the next call starts a new download. Rejects with

@@ -2,7 +2,9 @@
 
 import { EncodingError } from '../../session/shared/decode-file.ts'
 import { quoteValue } from '../../session/shared/quote-value.ts'
+import { getLoadedTexts } from '../i18n/load-texts.ts'
 import { CallRefused } from './backend-connection.ts'
+import { isDownloadFailure } from './download.ts'
 import { useSettings } from './settings.ts'
 
 /**
@@ -12,6 +14,7 @@ import { useSettings } from './settings.ts'
 export function getErrorMessage(error: unknown): string {
   if ((error instanceof CallRefused || error instanceof EncodingError) && error.texts !== undefined)
     return error.texts[useSettings.getState().language]
+  if (isDownloadFailure(error)) return getLoadedTexts(useSettings.getState().language).app.notDownloaded
   return error instanceof Error ? error.message : String(error)
 }
 

@@ -2,6 +2,8 @@
 // The single-file build embeds them, and unpacks them before this module runs
 // (src/entrypoints/page/single-file/).
 
+import { markDownloadFailure } from './download.ts'
+
 /** The single-file build, which is itself an asset so that the page can offer it for download. */
 export const SINGLE_FILE = 'vitrine.html'
 /** The custom lesson embedded in a single-file build, if any. */
@@ -50,7 +52,10 @@ export function pageFileUrl(path: string): string {
  */
 export async function readPageFile(path: string): Promise<Blob | null> {
   if (packedFiles !== undefined) return packedFiles(path) ?? null
-  const response = await fetch(pageFileUrl(path))
+  const response = await fetch(pageFileUrl(path)).catch((error: Error) => {
+    markDownloadFailure(error)
+    throw error
+  })
   if (response.status >= 500 || response.status === 429) throw new Error(`${path}: HTTP ${response.status}`)
   return response.ok ? response.blob() : null
 }

@@ -75,6 +75,8 @@ function resolveCurrentExam(): ExamSpec {
 }
 
 export function ExamPage() {
+  const texts = useTexts(practiceTexts)
+  const { app } = useTexts()
   const phase = useExam((exam) => exam.phase)
   const [spec] = useState(resolveCurrentExam)
   const isInOtherTab = useIsInOtherTab()
@@ -88,7 +90,9 @@ export function ExamPage() {
   // A saved attempt may have tasks that couldn't be graded at the time.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `tasks` is rebuilt on every render
   useEffect(() => void retryGrading(tasks), [hasTasks])
-  if (isInOtherTab) return <InOtherTab />
+  if (isInOtherTab) return <Unavailable message={texts.exam.inOtherTab} action={texts.exam.continueHere} />
+  if (courseResult !== null && 'error' in courseResult)
+    return <Unavailable message={app.notDownloaded} action={app.retry} />
   if (phase === 'before') return <ExamIntro spec={spec} isReady={exercises.length > 0} />
   return (
     <div className="exam">
@@ -105,21 +109,22 @@ export function ExamPage() {
   )
 }
 
-function InOtherTab() {
+/** The button reloads the page, which resumes a running exam. */
+function Unavailable({ message, action }: { readonly message: string; readonly action: string }) {
   const texts = useTexts(practiceTexts).exam
   return (
     <ListPage className="exam-intro">
       <PageHeader />
       <main>
         <h1>{texts.title}</h1>
-        <p role="alert">{texts.inOtherTab}</p>
+        <p role="alert">{message}</p>
         <Button
           variant="primary"
           size="large"
           className="exam-start"
           onClick={() => window.location.reload()}
         >
-          {texts.continueHere}
+          {action}
         </Button>
       </main>
     </ListPage>
