@@ -24,6 +24,7 @@ export const NEVER_COMPILED = [
   'src/ui/course/learning-path/progress-store.test.ts',
   'src/entrypoints/backend/first-frames.test.ts',
   'src/entrypoints/page/offline/service-worker.test.ts',
+  'src/ui/store/database.test.ts',
 ]
 
 /** The unit tests that `npm test` compiles. */

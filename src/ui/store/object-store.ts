@@ -92,7 +92,10 @@ export class ObjectStore {
 
   private async open(): Promise<IDBDatabase | null> {
     // WebKit still lists a database whose creation was aborted. Firefox can list databases since version 126.
-    if (this.ifMissing === 'skip' && (await indexedDB.databases?.())?.every(({ name }) => name !== this.databaseName))
+    if (
+      this.ifMissing === 'skip' &&
+      (await indexedDB.databases?.())?.every(({ name }) => name !== this.databaseName)
+    )
       return null
     const request = indexedDB.open(this.databaseName)
     let isSkipped = false

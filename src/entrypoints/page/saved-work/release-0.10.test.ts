@@ -87,10 +87,7 @@ describe('storage', () => {
     await restoreFrom('?scenario=lab&nodes=1&etcd=1')
     expect(listNotices()).toEqual([(await loadLazyTexts('en')).replay.different, texts.restored])
     const commands = listCommands(useSnapshot.getState().snapshot!.text!)
-    expect(commands.map((entry) => getNested(entry, 'command', 'line'))).toEqual([
-      ...lines,
-      'get rs -o name',
-    ])
+    expect(commands.map((entry) => getNested(entry, 'command', 'line'))).toEqual([...lines, 'get rs -o name'])
     const { stdout } = await call('kubectl', { line: 'get cm/last -o name; kubectl get rs -o name' })
     // Rewriting 1Gi as 1073741824 no longer creates a third ReplicaSet.
     expect([replicaSets.length, stdout.match(/^\w+/gm)]).toEqual([
@@ -124,7 +121,11 @@ describe('storage', () => {
     expect(readStored(studentFormat, STUDENT_KEY)).toEqual({ name: '李雷' })
     const { url, session, lecture } = OLD.sessionStorage['vitrine.presentation']
     const { isOpening: _, ...slide } = lecture
-    expect(readStored(presentationFormat, 'vitrine.presentation', 'sessionStorage')).toEqual({ url, session, lecture: slide })
+    expect(readStored(presentationFormat, 'vitrine.presentation', 'sessionStorage')).toEqual({
+      url,
+      session,
+      lecture: slide,
+    })
     vi.stubGlobal('location', {
       search: `?attempt=${loadExams()[0]!.start}&exercise=design/the-price-list-comes-first`,
     })
