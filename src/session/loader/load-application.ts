@@ -15,7 +15,8 @@ import type {
 } from '../protocol/application-report.ts'
 import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from '../protocol/application-report.ts'
 import type { FolderFiles } from '../protocol/calls.ts'
-import { Redactor, SECRET_PLACEHOLDER } from '../secrets/redactor.ts'
+import { SECRET_PLACEHOLDER } from '../secrets/placeholders.ts'
+import { Redactor } from '../secrets/redactor.ts'
 import { isToolingPath } from '../shared/folder-files.ts'
 import type { FileContents } from './charts.ts'
 import { ChartLimits, findCharts, loadChartObjects } from './charts.ts'
@@ -191,6 +192,7 @@ export function redactFiles(files: FolderFiles): FolderFiles {
   )
   const redactor = new Redactor({
     texts,
+    files: Object.entries(files),
     objects: [...notes.originalSecrets, ...generated.secrets, ...objects],
   })
   const redact = (path: string, content: FolderFiles[string]): FolderFiles[string] => {

@@ -7,9 +7,10 @@ import type { Json, JsonObject } from '../../simulator/json.ts'
 import { getNested, isJsonArray, isJsonObject } from '../../simulator/json.ts'
 import { LAST_APPLIED } from '../../tools/kubectl/commands/last-applied.ts'
 import { getMap, nameOf } from '../../tools/shared/fields.ts'
-import { isLiteral, isSensitiveName } from '../secrets/locate-secrets.ts'
 import { holdsSecretData, variableNameOf } from '../secrets/object-secrets.ts'
-import { placeholderFor, Redactor, SECRET_PLACEHOLDER } from '../secrets/redactor.ts'
+import { placeholderFor, SECRET_PLACEHOLDER } from '../secrets/placeholders.ts'
+import { Redactor } from '../secrets/redactor.ts'
+import { isSecretUnder } from '../secrets/secret-values.ts'
 import { locateField } from './documents.ts'
 import type { LoadedObject } from './loaded-object.ts'
 import { groupOf, keyOf, kindOf, subjectOf } from './loaded-object.ts'
@@ -90,8 +91,7 @@ function redactOccurrences(value: Json, redactor: Redactor): Json {
   if (holdsSecretData(value)) return redactSecret(value)
   return mapFields(value, (member, key) => {
     if (key === LAST_APPLIED) return undefined
-    const isPassword =
-      typeof member === 'string' && isSensitiveName(variableNameOf(value, key)) && isLiteral(member)
+    const isPassword = typeof member === 'string' && isSecretUnder(variableNameOf(value, key), member)
     return isPassword || isChecksum(key, member) ? SECRET_PLACEHOLDER : redactOccurrences(member, redactor)
   })
 }

@@ -3,8 +3,10 @@
 import type { Json, JsonObject } from '../../simulator/json.ts'
 import { isJsonArray, isJsonObject } from '../../simulator/json.ts'
 import { getMap, getString } from '../../tools/shared/fields.ts'
-import type { SecretValue } from './locate-secrets.ts'
-import { decodeText, isLiteral, isSensitiveName, locateSecrets } from './locate-secrets.ts'
+import { locateSecrets } from './locate-secrets.ts'
+import { isSensitiveName } from './secret-names.ts'
+import { decodeText, isSecretUnder } from './secret-values.ts'
+import type { SecretValue } from './spans.ts'
 
 /** A custom resource may embed a Secret. A reference to a Secret has the same `kind` but no data. */
 export const holdsSecretData = (object: JsonObject): boolean =>
@@ -25,8 +27,7 @@ const listData = (secret: JsonObject): SecretValue[] =>
 
 /** Lists the data of Secrets, the values of sensitive variables, and the passwords within any string. */
 export function listObjectSecrets(value: Json, key = ''): readonly SecretValue[] {
-  if (typeof value === 'string')
-    return isSensitiveName(key) && isLiteral(value) ? [{ key, value }] : locateSecrets(value)
+  if (typeof value === 'string') return isSecretUnder(key, value) ? [{ key, value }] : locateSecrets(value)
   if (isJsonArray(value)) return value.flatMap((item) => listObjectSecrets(item))
   if (!isJsonObject(value) || value.kind === 'CustomResourceDefinition') return []
   if (holdsSecretData(value)) return listData(value)

@@ -4,19 +4,15 @@
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
 import type { Json, JsonObject } from '../../simulator/json.ts'
 import { isJsonArray, isJsonObject } from '../../simulator/json.ts'
-import type { SecretValue } from './locate-secrets.ts'
-import { decodeText, isSensitiveName, locateSecrets, unescapeText } from './locate-secrets.ts'
+import { isSecretFileName } from './command-arguments.ts'
+import { locateFragments } from './fragments.ts'
+import { locateSecrets } from './locate-secrets.ts'
 import { listNames, listObjectSecrets } from './object-secrets.ts'
-
-export const SECRET_PLACEHOLDER = 'replaced-by-vitrine'
-
-/** The apiserver parses Docker's keys as JSON. `{}` has no quotes, so it fits into any quoted text. */
-export const placeholderFor = (key: string, suffix = ''): string =>
-  key === '.dockerconfigjson' || key === '.dockercfg' ? '{}' : SECRET_PLACEHOLDER + suffix
-
-/** An empty Docker configuration is no secret either. */
-const isPlaceholder = (value: string): boolean =>
-  /^(?:replaced-by-vitrine(?:-\d+)*|\{\}|\{"auths":\{\}\}|)$/.test(value)
+import { isPlaceholder, placeholderForValue, SECRET_PLACEHOLDER } from './placeholders.ts'
+import { isSensitiveName } from './secret-names.ts'
+import { decodeText, isLiteral } from './secret-values.ts'
+import type { SecretValue } from './spans.ts'
+import { UNNAMED, unescapeText } from './spans.ts'
 
 /** Words of command lines and their output that also occur as the values of Secrets. */
 const COMMON_WORDS = `password secrets token default generic admin root test example kubectl kubernetes localhost
@@ -31,9 +27,21 @@ interface Edit {
   readonly text: string
 }
 
+/** Of overlapping edits, the first and longest replaces the text of all. */
+function applyEdits(text: string, edits: readonly Edit[]): string {
+  let [result, position] = ['', 0]
+  for (const edit of edits.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    if (edit.start >= position) result += text.slice(position, edit.start) + edit.text
+    position = Math.max(position, edit.end)
+  }
+  return result + text.slice(position)
+}
+
 export interface RedactorInput {
   /** The texts that may state secrets. */
   readonly texts?: readonly string[]
+  /** Files by path, of which one such as `password.txt` is a secret as a whole. List their contents in `texts` too. */
+  readonly files?: readonly (readonly [path: string, content: unknown])[]
   /** The objects that the texts describe, which also reveal the secrets that a template or a script computes. */
   readonly objects: readonly JsonObject[]
   /** Objects that may also hold generated values. Their secrets count only if the texts mention them. */
@@ -54,11 +62,16 @@ const findSecrets = (text: string): readonly SecretValue[] => [
   }),
 ]
 
-const withDecodedWords = (text: string): string =>
+export const withDecodedWords = (text: string): string =>
   [
     text,
     ...(text.match(BASE64_WORD) ?? []).flatMap((word) => decodeText(word) ?? []).map(withDecodedWords),
   ].join('\n')
+
+function listFileSecret([path, content]: readonly [string, unknown]): readonly SecretValue[] {
+  const value = typeof content === 'string' && isSecretFileName(path) ? content.trim() : ''
+  return isLiteral(value) && !/\n|: |=./.test(value.replace(/=+$/, '')) ? [{ key: UNNAMED, value }] : []
+}
 
 /** Returns the ways in which JSON, YAML, a shell or a URL writes the value. */
 const listSpellings = (value: string): readonly string[] => [
@@ -99,7 +112,7 @@ export const containsWord = (text: string, word: string): boolean =>
 
 /**
  * Where a copy of a value is recognized. A value such as `5432`, `info` or a Service's name also occurs by
- * coincidence, so it counts only in `key=value`, or as a whole file.
+ * coincidence, so it counts only in `key=value`, as a whole file, or where `echo` writes it to one.
  */
 type Reach = 'anywhere' | 'as-word' | 'after-key'
 
@@ -125,6 +138,7 @@ export class Redactor {
   constructor(input: RedactorInput) {
     const {
       texts = [],
+      files = [],
       objects,
       otherObjects = [],
       isPublic = () => false,
@@ -144,6 +158,7 @@ export class Redactor {
     // A Secret's value may be a file or a URL with a password in it.
     const found = [
       ...stated,
+      ...files.flatMap(listFileSecret),
       ...[...stated.map(({ value }) => value), ...texts].flatMap(findSecrets),
     ].flatMap((secret) => [
       secret,
@@ -157,7 +172,7 @@ export class Redactor {
       const known = this.secrets.get(value)
       if ((known !== undefined && known.reach !== 'after-key') || this.isPublic(value)) continue
       const suffix = known === undefined && numbersPlaceholders && ++count > 1 ? `-${count}` : ''
-      const placeholder = known?.placeholder ?? placeholderFor(key, suffix)
+      const placeholder = known?.placeholder ?? placeholderForValue(key, value, suffix)
       const reach = chooseReach({ key, value }, names)
       this.secrets.set(value, { key, value, reach, spellings: listSpellings(value), placeholder })
     }
@@ -167,8 +182,10 @@ export class Redactor {
     return this.secrets.size === 0
   }
 
+  /** False for a value such as the user `admin`, which is neither a password nor distinctive. */
   isSecret(value: string): boolean {
-    return this.secrets.has(value.trim())
+    const secret = this.secrets.get(value.trim())
+    return secret !== undefined && (secret.reach !== 'after-key' || isSensitiveName(secret.key))
   }
 
   /** True if the text contains a value in a way that can't be a coincidence. */
@@ -185,18 +202,24 @@ export class Redactor {
 
   redact(text: string): string {
     const stated = locateSecrets(text).flatMap(({ start, end, value, isEncoded }): Edit[] => {
-      if (this.isPublic(value.trim())) return []
+      if (this.isPublic(value.trim().replace(/…$/, ''))) return []
       const placeholder = this.secrets.get(value.trim())?.placeholder ?? SECRET_PLACEHOLDER
       const lineBreak = value.endsWith('\n') ? '\n' : ''
       return [{ start, end, text: isEncoded ? encodeBase64(placeholder + lineBreak) : placeholder }]
     })
-    const edits = [...stated, ...this.findCopies(text)].sort((a, b) => a.start - b.start || b.end - a.end)
-    let [result, position] = ['', 0]
-    for (const edit of edits) {
-      if (edit.start >= position) result += text.slice(position, edit.start) + edit.text
-      position = Math.max(position, edit.end)
-    }
-    return result + text.slice(position)
+    return applyEdits(text, [...stated, ...this.findCopies(text)])
+  }
+
+  /** Like `redact`, for a caption or a label, which may have only a part of a value. */
+  redactDisplayed(text: string): string {
+    const fragments = [...this.secrets.values()]
+      .filter(({ reach }) => reach !== 'after-key')
+      .flatMap(({ value, spellings, placeholder }) =>
+        [...spellings, encodeBase64(value), value.replace(/\s+/g, ' ').replaceAll('`', "'")]
+          .flatMap((spelling) => locateFragments(text, spelling))
+          .map((range) => ({ ...range, text: placeholder })),
+      )
+    return this.redact(applyEdits(text, [...fragments, ...this.findCopies(text)]))
   }
 
   private findCopies(text: string): readonly Edit[] {
@@ -207,8 +230,12 @@ export class Redactor {
           const end = start + spelling.length
           const followsKey = (): boolean =>
             text.endsWith(`${key}=`, start) && !/[^\s"']/.test(text[end] ?? '')
+          const isWritten = (): boolean =>
+            /\b(?:echo(?: -n)?|printf) ["']?$/.test(text.slice(Math.max(0, start - 10), start)) &&
+            /^["']? ?>/.test(text.slice(end, end + 3))
           const isCopy =
-            reach === 'anywhere' || (reach === 'as-word' ? isWordAt(text, start, end) : followsKey())
+            reach === 'anywhere' ||
+            (reach === 'as-word' ? isWordAt(text, start, end) : followsKey() || isWritten())
           return isCopy ? [{ start, end, text: placeholder }] : []
         }),
       ),
@@ -236,5 +263,5 @@ export const listStrings = (value: unknown): string[] => {
 }
 
 /** False only if the texts can't contain or create a secret. It needs no simulation. */
-export const mayHoldSecrets = (texts: readonly string[]): boolean =>
-  texts.some((text) => /secret/i.test(text)) || !new Redactor({ texts, objects: [] }).isEmpty
+export const mayHoldSecrets = (texts: readonly string[], files: RedactorInput['files'] = []): boolean =>
+  texts.some((text) => /secret/i.test(text)) || !new Redactor({ texts, files, objects: [] }).isEmpty

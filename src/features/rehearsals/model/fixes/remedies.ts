@@ -18,7 +18,7 @@ import {
   describeAutoscaler,
   findMatchingBudgets,
 } from '../../../../session/readers/application/attachments.ts'
-import { SECRET_PLACEHOLDER } from '../../../../session/secrets/redactor.ts'
+import { SECRET_PLACEHOLDER } from '../../../../session/secrets/placeholders.ts'
 import type { JsonObject } from '../../../../simulator/json.ts'
 import { asJson } from '../../../../simulator/json.ts'
 import { toYamlText } from '../../../../tools/shared/print/yaml-text.ts'
