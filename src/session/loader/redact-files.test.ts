@@ -44,6 +44,9 @@ const CASES: Record<string, Record<string, string>> = {
       'env:\n        - name: POSTGRES_PASSWORD\n          value: «postgres»\n        - name: ALLOW_EMPTY_PASSWORD\n          value: "yes"',
     ),
   },
+  'passwords in the lists of a command': {
+    'a.yaml': pod('command: [redis-cli]\n      args: [-a, «hunter2», --tls-pass, «swordfish»]'),
+  },
   'a Secret with a syntax error': { 'a.yaml': `${SECRET}stringData:\n\tcode: «hunter2»\nfoo: [` },
   'a kustomization': {
     'kustomization.yaml':

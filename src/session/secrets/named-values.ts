@@ -102,7 +102,7 @@ const SYNTAXES: readonly Syntax[] = [
   },
   { before: /;$/, after: sticky(String.raw`=\{${value('[^{}\n]{1,200}')}\}`) },
   { after: sticky(`=(?![=>])${value(WORD)}`) },
-  { after: sticky(String.raw` = \x60${value(String.raw`[^\x60\n]{1,8192}`)}\x60`) },
+  { after: sticky(String.raw`(?:[ \t]{1,80}=|:)${GAP}\x60${value(String.raw`[^\x60\n]{1,8192}`)}\x60`) },
   // An assignment in a configuration file or in source code, perhaps with a type.
   {
     after: sticky(

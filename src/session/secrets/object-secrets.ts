@@ -31,9 +31,14 @@ export function listObjectSecrets(value: Json, key = ''): readonly SecretValue[]
   if (isJsonArray(value)) return value.flatMap((item) => listObjectSecrets(item))
   if (!isJsonObject(value) || value.kind === 'CustomResourceDefinition') return []
   if (holdsSecretData(value)) return listData(value)
-  return Object.entries(value).flatMap(([field, member]) =>
-    field === 'managedFields' ? [] : listObjectSecrets(member, variableNameOf(value, field)),
-  )
+  // A flag and its value are separate items, and a program's arguments may be in either list.
+  const words = [value.command, value.args].flatMap((list) => (isJsonArray(list) ? list : []))
+  return [
+    ...(words.length > 1 ? locateSecrets(JSON.stringify(words)) : []),
+    ...Object.entries(value).flatMap(([field, member]) =>
+      field === 'managedFields' ? [] : listObjectSecrets(member, variableNameOf(value, field)),
+    ),
+  ]
 }
 
 /** Changing these fields is harmless, because the containers run stubs instead of their real programs. */

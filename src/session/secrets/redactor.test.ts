@@ -46,6 +46,7 @@ password: ${'$'}{DB_LOGIN:«swordfish»}
 echo ${'$'}{DB_PASSWORD:-«swordfish»}
 <password>«swordfish»</password>
 <user name="tomcat" password="«swordfish»"/>
+PASSWD  = ${'`'}«swordfish»${'`'}
 password = «Winter(2024)»
 environment:⏎  - DB_PASSWORD=«sword fish»
 user=sa;password={«sword;fish»};
@@ -137,6 +138,7 @@ describe.each(Object.entries(SECRETS))('%s', (_kind, table) => {
 const HARMLESS = `
 secretName: db-1
 existingSecret: db-1
+helm install a b --set auth.existingErlangSecret=cookie
 nginx.ingress.kubernetes.io/auth-secret: basic-auth
 secretKeyRef: { name: db, key: oauth2ClientSecret }
 secret:⏎  secretName: db1⏎  defaultMode: 0400

@@ -82,7 +82,7 @@ export function rateName(name: string): Rating | null {
   if (!HINT.test(name)) return null
   const words = splitWords(name)
   // `passwordSecret` and `secretPasswordKey` say where a password is stored.
-  const isLocation = /password.?secret$|secret.?\w*password.?key$|^existing/i.test(name)
+  const isLocation = /password.?secret$|secret.?\w*password.?key$|existing/i.test(name)
   const ratings = words.map((_word, index) => rateWord(words, index, name))
   const best = RATINGS.find((rating) => ratings.includes(rating)) ?? null
   return isLocation && best !== null ? 'possible' : best
