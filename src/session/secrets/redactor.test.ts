@@ -117,6 +117,8 @@ echo 'root:«swordfish»' | chpasswd
 echo -n '«swordfish»' > ./password.txt
 requests.get(url, auth=("ann", "«swordfish»"))`,
   formats: `
+args: ["ann:«swordfish»:1001:100"]
+chpasswd:⏎  list: |⏎    ann:«swordfish»
 stats auth ann:«swordfish»
 user,password⏎ann,«Sw0rdfish»
 db:5432:shop:app:«swordfish»
@@ -138,6 +140,7 @@ describe.each(Object.entries(SECRETS))('%s', (_kind, table) => {
 const HARMLESS = `
 secretName: db-1
 existingSecret: db-1
+docker service create --secret db-config nginx
 helm install a b --set auth.existingErlangSecret=cookie
 nginx.ingress.kubernetes.io/auth-secret: basic-auth
 secretKeyRef: { name: db, key: oauth2ClientSecret }

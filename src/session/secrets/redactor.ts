@@ -70,7 +70,8 @@ export const withDecodedWords = (text: string): string =>
 
 function listFileSecret([path, content]: readonly [string, unknown]): readonly SecretValue[] {
   const value = typeof content === 'string' && isSecretFileName(path) ? content.trim() : ''
-  return isLiteral(value) && !/\n|: |=./.test(value.replace(/=+$/, '')) ? [{ key: UNNAMED, value }] : []
+  const isBare = isLiteral(value) && locateSecrets(value).length === 0
+  return isBare && !/\n|: |=./.test(value.replace(/=+$/, '')) ? [{ key: UNNAMED, value }] : []
 }
 
 /** Returns the ways in which JSON, YAML, a shell or a URL writes the value. */

@@ -18,6 +18,8 @@ const FORMATS = [
   String.raw`\bBearer (?<value>(?![a-z]{1,20}\b(?![\w.-]))[\w.+/=$~-]{8,8192})`,
   // A user and a password, joined by a colon.
   String.raw`(?:(?:auth|AUTH|login|LOGIN|user add)\w{0,20}(?: |=|: )["']?[\w.-]{1,100}|^[ \t]{0,200}(?:root|admin)|(?<=\s)[\w.]{1,64}@[\w-]{1,60}\.[\w.-]{1,60}):(?!\d{1,5}\b|/|latest|v\d)(?<value>[^\s:"',]{4,200})(?<!\.git)(?=["',]|\r?$)`,
+  String.raw`^[ \t-]{0,200}["']?\w{1,100}:(?<=passw[^]{0,300})(?![\d/])(?<value>[^\s:"']{4,200})["']?\r?$`,
+  String.raw`(?<![^\s"'=])\w{1,100}:(?<value>(?!\d{1,5}:)[^\s:"']{4,200}):\d{3,5}:\d{0,5}(?![^\s:"'])`,
   // A line of `.pgpass`, and one of PgBouncer's `userlist.txt`.
   String.raw`(?<![^\s"'])[\w.*-]{1,200}:(?:\d{4,5}|\*):[\w*-]{1,100}:[\w*.@-]{1,100}:(?<value>[^\s"']{1,200})(?=["']|\r?$)`,
   String.raw`^[ \t]{0,200}"\w{1,100}" (?<value>"[^\s"]{4,200}")\r?$`,

@@ -65,7 +65,10 @@ function rateWord(words: readonly string[], index: number, name: string): Rating
     const isReference =
       /^secrets?$/.test(word) && (name.includes('/') || /^(?:tls|ssl|ca|cert)$/.test(previous))
     if (isReference || OTHER_MEANING.test(previous)) return 'possible'
-    return rest.length > 0 || /s$/.test(word) !== /^cred/.test(word) ? 'likely' : 'certain'
+    // The flag is often a switch, or takes a name.
+    return name === '--secret' || rest.length > 0 || /s$/.test(word) !== /^cred/.test(word)
+      ? 'likely'
+      : 'certain'
   }
   if (word === 'key' && KEY_KINDS.test(previous)) return rest.length > 0 ? 'likely' : 'certain'
   if (rest.length > 0) return null
