@@ -56,7 +56,7 @@ Options:
   --jobs N             Number of threads (default: based on the size of the application)
   --json               Print the report as JSON
   --markdown           Print the report as Markdown, for a pull request comment
-  --links              With --markdown, add links that replay the findings. They contain your manifests
+  --links              With --json or --markdown, add links that replay the findings. They contain your manifests
 
 Exit codes:
   0  The rehearsals passed
@@ -144,7 +144,7 @@ export function readOptions(args: readonly string[]) {
     },
     gate: passCriteria,
     site: values.site === undefined ? '' : readSite(values.site),
-    hasLinks: values.links || !values.markdown,
+    hasLinks: values.links || (values.site !== undefined && !values.markdown),
     jobs: values.jobs === undefined ? null : readInteger('--jobs', values.jobs, 1, MAX_THREADS),
     format: values.json ? 'json' : values.markdown ? 'markdown' : 'text',
   } as const

@@ -69,7 +69,7 @@ test('--json prints the public fields, a patch and a replayable link, without Se
     'node_modules/broken.yaml': '{',
     'notes.md': '{',
   })
-  const { code, stdout, stderr } = await rehearse(folder, '--json', '--namespace', 'shop')
+  const { code, stdout, stderr } = await rehearse(folder, '--json', '--links', '--namespace', 'shop')
   const report: RehearsalSummary = JSON.parse(stdout)
   const [anyString, anyNumber] = [expect.any(String), expect.any(Number)]
   const service = {
@@ -131,6 +131,12 @@ test('reads standard input, prints a table, and passes if the finding is ignored
     expect(stdout).toContain(part)
   expect(stderr).toContain('--ignore recreate matches no finding')
   expectNoSecret(stdout + stderr)
+})
+
+test('--json embeds no manifests without --links', async () => {
+  const { stdout } = await rehearse(createFolder({ 'app.yaml': WEB }), '--json')
+  expect(stdout).toContain('"patch"')
+  expect(stdout).not.toContain('#~')
 })
 
 test('--markdown embeds no manifests without --links', async () => {
@@ -314,6 +320,7 @@ test('--from adds a release rehearsal with a replayable link that contains no Se
     '--seeds',
     '1',
     '--json',
+    '--links',
   )
   const { rehearsals, findings }: RehearsalSummary = JSON.parse(stdout)
   expect(rehearsals).toMatchObject([{ kind: 'release', target: 'all', outcome: 'outage' }])
