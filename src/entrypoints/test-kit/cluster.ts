@@ -31,8 +31,8 @@ export interface ClusterOptions extends MachineOptions {
   /** The scenario that defines the cluster. Default: `lab`, an empty cluster. */
   scenario?: string
   /**
-   * True to keep Secret values and passwords in links, histories, error messages and test reports. By default,
-   * placeholders replace them.
+   * True to keep Secret values and passwords in the kit's links, histories, error messages, step titles and
+   * attachments. By default, placeholders replace those that Vitrine recognizes.
    */
   includeSecrets?: boolean
 }

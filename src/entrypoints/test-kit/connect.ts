@@ -115,6 +115,7 @@ function createInternals(server: ServerProcess, wrapCall: CallWrapper): ClusterI
         try {
           return await insideCall.run(true, run)
         } catch (error) {
+          if (error instanceof ControlApiError) error.message = await redact(server, error.message)
           if (error instanceof Error && stackFrames !== '')
             error.stack = `${error.name}: ${error.message}\n${stackFrames}`
           throw error

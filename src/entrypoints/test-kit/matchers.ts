@@ -6,6 +6,7 @@ import type { ClusterInternals } from './connect.ts'
 import { buildObjectQuery, DEFAULT_WITHIN, INTERNALS } from './connect.ts'
 import { hasGuessedProbe } from './guessed-probes.ts'
 import { checkOptions } from './options.ts'
+import { redact } from './outgoing.ts'
 import type { Health } from './report.ts'
 import { buildFailureReport } from './report.ts'
 import type { ServerProcess } from './server-process.ts'
@@ -83,7 +84,8 @@ async function pollMatcher(
     // Under `.not`, the test runner inverts `pass`.
     if (time === null) return { pass: !isNot, message: () => assertion }
     const report = await buildFailureReport(server)
-    return { pass: isNot, message: () => `${assertion} failed: after ${time}, ${actual}.\n\n${report}` }
+    const state = await redact(server, actual)
+    return { pass: isNot, message: () => `${assertion} failed: after ${time}, ${state}.\n\n${report}` }
   })
 }
 

@@ -22,3 +22,9 @@ test('includeSecrets keeps the values', async () => {
   await expect(cluster.kubectl(CREATE)).rejects.toThrow('hunter2')
   expect(decode(await cluster.link())).toContain('hunter2')
 })
+
+test('an error of the control API omits a Secret’s value', async () => {
+  const cluster = await startInProcessCluster({ nodes: 1 })
+  await cluster.kubectl(CREATE)
+  await expect(cluster.get('configmap/hunter2')).rejects.toThrow('replaced-by-vitrine')
+})

@@ -130,7 +130,9 @@ async function explainFailure(server: ServerProcess, testInfo: TestInfo): Promis
       '\n\n',
     )
     error.message = newMessage
-    if (stack !== undefined) error.stack = stack.replace(message, () => newMessage)
+    // A stack may start with another version of the message.
+    if (stack?.includes(message)) error.stack = stack.replace(message, () => newMessage)
+    else if (stack !== undefined) error.stack = await redact(server, stack)
   }
 }
 
@@ -165,9 +167,9 @@ export const test: TestType<
           excludeFromTimeout(testInfo, () => run().finally(() => pageSyncers.get(cluster)?.()))
         // Playwright already reports a matcher as a step.
         if (title === '') return runAndSync()
-        const [line = ''] = (/^(?:kubectl|until) /.test(title) ? await redact(server, title) : title).split(
-          '\n',
-        )
+        const [line = ''] = (
+          /^(?:kubectl|apply|until) /.test(title) ? await redact(server, title) : title
+        ).split('\n')
         return base.step(line.slice(0, MAX_TITLE_LENGTH), runAndSync, parseCallLocation(stackFrames))
       }
       const cluster = connect(server, wrapCall)
