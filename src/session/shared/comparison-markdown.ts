@@ -3,6 +3,7 @@
 import type { Language, LocalizedText } from '../../simulator/localized-text.ts'
 import { text } from '../../simulator/localized-text.ts'
 import type { ComparisonCell, ComparisonView } from '../protocol/comparison.ts'
+import { formatLabel, formatSentence } from './markdown-text.ts'
 import { quoteValue } from './quote-value.ts'
 
 interface ComparisonDocument {
@@ -20,40 +21,38 @@ const LABELS = {
   same: text('Same in all: ', '相同之处：'),
 }
 
-/** A run's label may come from a link, so it must not be read as Markdown or HTML. */
-const escapeText = (plain: string): string => plain.replace(/[\\`*_[\]<>&~#!]/g, '\\$&')
-
 const formatRow = (cells: readonly string[]): string =>
-  `| ${cells.map((cell) => cell.replaceAll('|', '\\|').replaceAll('\n', '<br>')).join(' | ')} |`
+  `| ${cells.map((cell) => cell.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>')).join(' | ')} |`
 
 export function formatComparison(
   { title, summary, conclusion, link, view }: ComparisonDocument,
   language: Language,
 ): string {
   const { runs, rows, same, hasDifference } = view
+  // Labels come from the link, and sentences may quote them or the cluster.
+  const format = (sentence: LocalizedText | null | undefined): string =>
+    sentence?.[language].split('\n').map(formatSentence).join('\n') ?? ''
   const formatCell = ({ title: name, line, text: result }: ComparisonCell, hasLine: boolean): string =>
-    [name?.[language], hasLine && line && quoteValue(line, line.length), result[language]]
+    [format(name), hasLine && line && quoteValue(line, line.length), format(result)]
       .filter(Boolean)
       .join('\n')
   const table = [
-    ['', ...runs.map(({ label }) => escapeText(label[language]))],
+    ['', ...runs.map(({ label }) => formatLabel(label[language]))],
     ['---', ...runs.map(() => '---')],
     ...(runs.some(({ change }) => change !== null)
-      ? [[LABELS.change[language], ...runs.map(({ change }) => change?.[language] ?? '')]]
+      ? [[LABELS.change[language], ...runs.map(({ change }) => format(change))]]
       : []),
     ...rows.map(({ kind, label, cells }) => [
-      label[language],
+      format(label),
       ...cells.map((cell) => formatCell(cell, kind !== 'check')),
     ]),
-    ...(hasDifference
-      ? []
-      : [[LABELS.answer[language], ...runs.map(({ heading }) => heading?.[language] ?? '')]]),
+    ...(hasDifference ? [] : [[LABELS.answer[language], ...runs.map(({ heading }) => format(heading))]]),
   ]
   const paragraphs = [
     `## ${title[language]}`,
     summary?.[language],
     table.map(formatRow).join('\n'),
-    same && `${hasDifference ? LABELS.same[language] : ''}${same[language]}`,
+    same && `${hasDifference ? LABELS.same[language] : ''}${format(same)}`,
     conclusion && `**${conclusion[language]}**`,
     link && `<${link}>`,
   ]

@@ -2,6 +2,7 @@
 // become a link, an image, HTML or a heading.
 
 import type { Evidence } from '../../../session/protocol/story.ts'
+import { formatSentence } from '../../../session/shared/markdown-text.ts'
 import { revealHiddenCharacters } from '../../../session/shared/quote-value.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
 import { exportTexts } from './texts.ts'
@@ -19,22 +20,6 @@ export interface AnswerDocument {
   readonly evidence: Evidence | null
   readonly link: string | null
 }
-
-/** GitHub turns a bare address into a link, and `@name` into a mention, even if their punctuation is escaped. */
-const SELF_LINKING = /((?:\w+:\/\/|www\.|[\w.+-]*@)[\w.:/@%-]*[\w/])/
-
-const escapeProse = (prose: string): string =>
-  prose
-    .split(SELF_LINKING)
-    .map((part, index) => (index % 2 === 1 ? `\`${part}\`` : part.replace(/[\\`*_[\]<>&~#$|]/g, '\\$&')))
-    .join('')
-
-const formatSentence = (sentence: string): string =>
-  revealHiddenCharacters(sentence.replace(/\s+/g, ' ').trim())
-    .split(/(`[^`]+`)/)
-    .map((part, index) => (index % 2 === 1 ? part : escapeProse(part)))
-    .join('')
-    .replace(/^(\d+(?=[.)])|(?=[-+=]))/, '$1\\')
 
 function formatBlock(language: string, content: string): string {
   // A fence must be longer than any run of backticks inside it.
