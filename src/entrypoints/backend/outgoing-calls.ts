@@ -1,6 +1,8 @@
 // The calls whose results leave the browser or the test. They omit secrets unless `includeSecrets` is set.
 
-import type { CallArguments, CallResult, OutgoingOptions } from '../../session/protocol/calls.ts'
+import type { CallArguments, CallResult } from '../../session/protocol/calls.ts'
+import type { OutgoingOptions } from '../../session/protocol/outgoing.ts'
+import { isWithinLinkLimits } from '../../session/share-links/write-link.ts'
 import type { WorldSettings } from './backend-options.ts'
 import { exportSession, shareSession } from './export-session.ts'
 import { getModule } from './load-modules.ts'
@@ -14,6 +16,8 @@ type OutgoingCall =
   | 'shareWalkthrough'
   | 'sessionAsLink'
   | 'hasSecrets'
+  | 'listOutgoing'
+  | 'redactSaved'
   | 'redactTexts'
   | 'redactLine'
   | 'scenarioSource'
@@ -30,8 +34,14 @@ export function createOutgoingCalls(
     includeSecrets ? getActive() : getModule('outgoing').prepareOutgoing(getActive(), createOpener())
   const toOutgoingFile = (file: string, { includeSecrets }: OutgoingOptions = {}): string =>
     includeSecrets ? file : getModule('outgoing').prepareScenarioFile(file, createOpener())
+  const toLinked = (options?: OutgoingOptions): OpenedSession => {
+    const { session } = getActive()
+    // Redaction replays the session, which takes seconds if it is too large for a link anyway.
+    if (!isWithinLinkLimits(session, '')) getModule('compression').checkSessionSize(session)
+    return toOutgoing(options)
+  }
   return {
-    share: (options) => shareSession(toOutgoing(options)),
+    share: (options) => shareSession(toLinked(options)),
     shareRecord: ({ exercise, record, includeSecrets }) =>
       includeSecrets ? record : getModule('outgoing').prepareRecord(exercise, record, createOpener()),
     shareWalkthrough: (options) =>
@@ -40,7 +50,7 @@ export function createOutgoingCalls(
         getActive().controls.player,
         createStartCluster(getWorld()),
         (walkthrough) => {
-          const copy = toOutgoing(options)
+          const copy = toLinked(options)
           return shareSession({ ...copy, rawOptions: { ...copy.rawOptions, walkthrough } })
         },
         () => options?.includeSecrets !== true && !findSecrets().isEmpty,
@@ -50,9 +60,18 @@ export function createOutgoingCalls(
         ? getModule('walkthroughLinks').toLink(getActive().session, createStartCluster(getWorld()), true)
         : null,
     hasSecrets: () => !findSecrets().isEmpty,
+    listOutgoing({ includeSecrets = false, isWalkthrough }) {
+      const { session, controls } = getActive()
+      const list = () => getModule('outgoing').listOutgoing(getActive(), includeSecrets)
+      return isWalkthrough
+        ? getModule('walkthroughLinks').withLinkedActions(session, controls.player, list)
+        : list()
+    },
+    redactSaved: (texts) =>
+      getModule('outgoing').redactSaved(getActive(), texts, () => getModule('exercises')),
     redactTexts(texts) {
       const redactor = findSecrets()
-      return texts.map((text) => redactor.redact(text))
+      return texts.map((text) => redactor.redactDisplayed(text))
     },
     redactLine: (line) => getModule('outgoing').redactLine(line),
     scenarioSource(options) {

@@ -33,6 +33,8 @@ const READ_ONLY_CALLS: ReadonlySet<string> = new Set<CallName>([
   'share',
   'shareRecord',
   'hasSecrets',
+  'listOutgoing',
+  'redactSaved',
   'redactTexts',
   'redactLine',
   'shareWalkthrough',

@@ -257,6 +257,14 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
     z.strictObject({ exercise: folder, record: boundedString(LIMITS.link), includeSecrets }),
   ]),
   hasSecrets: noArgs,
+  listOutgoing: z.tuple([z.strictObject({ includeSecrets, isWalkthrough: z.optional(z.boolean()) })]),
+  redactSaved: z.tuple([
+    z.strictObject({
+      text: z.string(),
+      timelines: z.optional(z.string()),
+      files: z.array(z.tuple([z.string(), z.string()])),
+    }),
+  ]),
   redactTexts: z.tuple([z.array(z.string())]),
   redactLine: z.tuple([boundedString(LIMITS.line)]),
   shareWalkthrough: z.tuple([outgoingOptions]),

@@ -24,6 +24,7 @@ import type { IncidentRequest } from './incident-request.ts'
 import type { InsideQuery, InsideView } from './inside-view.ts'
 import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
 import type { LogEntry, LogView } from './log-view.ts'
+import type { OutgoingContents, OutgoingOptions, SavedTexts } from './outgoing.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
 import type {
   ClusterState,
@@ -153,15 +154,6 @@ export interface OpenOptions {
   readonly exercise?: FolderFiles
   /** The URL of a cluster run by `vitrine serve`. If set, the other options come from that cluster. */
   readonly attached?: string
-}
-
-/**
- * The option of every call whose result may leave the browser. By default, such a call replaces Secret values and
- * passwords, and rejects with `SECRETS_REMAIN` if it can't.
- */
-export interface OutgoingOptions {
-  /** True if the user has chosen to include them, or if the result stays in the browser. */
-  readonly includeSecrets?: boolean
 }
 
 export const SECRETS_REMAIN = 'SecretsRemain'
@@ -387,6 +379,10 @@ export interface Calls {
   shareRecord(options: { readonly exercise: FolderFiles; readonly record: string } & OutgoingOptions): string
   /** True if the outgoing copy of the session would differ from it. */
   hasSecrets(): boolean
+  /** @param options `isWalkthrough` lists what `shareWalkthrough` would contain. */
+  listOutgoing(options: { readonly isWalkthrough?: boolean } & OutgoingOptions): OutgoingContents
+  /** Replaces the user's own secrets. Returns null if there are none. */
+  redactSaved(texts: SavedTexts): SavedTexts | null
   /** Replaces the session's secrets in texts that describe it, such as a caption or an error message. */
   redactTexts(texts: readonly string[]): readonly string[]
   /** Replaces the secrets that a command line states, before it becomes part of a link. */

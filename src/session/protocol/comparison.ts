@@ -120,6 +120,11 @@ export interface ComparisonView {
   readonly same: LocalizedText | null
   /** False if the runs differ in no row, so that the page shows each run's `heading` instead. */
   readonly hasDifference: boolean
+  /** What may be copied, if a complete comparison has secrets. `values` pairs each text of the spec with its copy. */
+  readonly redacted?: {
+    readonly view: ComparisonView
+    readonly values: readonly (readonly [original: string, redacted: string])[]
+  }
 }
 
 /** A comparison as `vitrine.comparison()` reports it. */

@@ -30,8 +30,8 @@ function checkLinkLength(link: string): string {
   return link
 }
 
-/** Throws `CommandError` if the link exceeds the limits that are enforced when it is opened. */
-export function compressLink({ actions, cursor, bootedAt }: Session, link: string): string {
+/** Throws `CommandError` if the session has too many commands for a link, or has run for too long. */
+export function checkSessionSize({ actions, cursor, bootedAt }: Session): void {
   const [count, durationHours] = [actions.length, toHours(cursor - bootedAt)]
   if (count > LIMITS.linkCommands)
     throw linkTooLongError(`repeat ${count} commands`, `${count} 个操作`, LIMITS.linkCommands)
@@ -41,6 +41,11 @@ export function compressLink({ actions, cursor, bootedAt }: Session, link: strin
       `${durationHours} 小时`,
       toHours(LIMITS.linkMicros),
     )
+}
+
+/** Throws `CommandError` if the link exceeds the limits that are enforced when it is opened. */
+export function compressLink(session: Session, link: string): string {
+  checkSessionSize(session)
   const bytes = fromBase64Url(link)
   if (bytes.length > LIMITS.file)
     throw linkTooLongError(`hold ${bytes.length} bytes`, `${bytes.length} 个字节`, LIMITS.file)

@@ -3,7 +3,6 @@
 
 import { Lesson } from '../../../features/lessons/model/lesson.ts'
 import type * as Exercises from '../../../features/practice/model/open-exercise.ts'
-import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { runScenario } from '../../../session/headless.ts'
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { FolderFiles, OpenOptions } from '../../../session/protocol/calls.ts'
@@ -11,7 +10,7 @@ import { SECRETS_REMAIN } from '../../../session/protocol/calls.ts'
 import { ScenarioError } from '../../../session/scenarios/scenario-error.ts'
 import { parseRawScenario, parseScenario } from '../../../session/scenarios/scenario-file.ts'
 import { redactYaml } from '../../../session/secrets/redact-yaml.ts'
-import { listStrings, mapStrings, mayHoldSecrets, Redactor } from '../../../session/secrets/redactor.ts'
+import { listStrings, mayHoldSecrets, Redactor } from '../../../session/secrets/redactor.ts'
 import type { Session } from '../../../session/session.ts'
 import { formatHistoryFile } from '../../../session/share-links/compressed-link.ts'
 import type { SharedSession } from '../../../session/share-links/write-link.ts'
@@ -23,8 +22,9 @@ import type { WorldSettings } from '../backend-options.ts'
 import { bootSession } from '../boot-session.ts'
 import { lazyCode } from '../lazy-code.ts'
 import type { OpenedSession } from '../opened-session.ts'
-import type { UserInput } from './session-secrets.ts'
-import { findSessionSecrets, listStoredObjects, revealsSecrets } from './session-secrets.ts'
+import { listStoredObjects, revealsSecrets } from './session-secrets.ts'
+import type { Renames } from './user-input.ts'
+import { findSecrets, listUserInput, redactCommand } from './user-input.ts'
 
 /** What this lazy module needs from the backend that loads it. */
 export interface SessionOpener {
@@ -45,32 +45,6 @@ const REPLAY_DIFFERS = {
 
 /** A replay that fails at a renamed Pod may not reach the Pods that later commands name. */
 const MAX_REPLAYS = 4
-
-function listUserInput({ session, practice, rawOptions: { file, images } }: OpenedSession): UserInput {
-  const actions =
-    practice?.record.acts.flatMap((action) => ('command' in action ? [action] : [])) ??
-    session.actions.filter(({ at, scripted }) => at <= session.cursor && !scripted)
-  const isCustom = file !== undefined
-  return {
-    commands: (isCustom ? session.actions : actions).map(({ command }) => command),
-    texts: listStrings([file, images, isCustom && parseRawScenario(file)]),
-    since: isCustom ? 0 : (actions[0]?.at ?? session.cursor + 1),
-    course: practice?.exercise ?? (isCustom ? null : session.scenario),
-  }
-}
-
-export const findSecrets = (opened: OpenedSession): Redactor =>
-  findSessionSecrets(opened.session, listUserInput(opened))
-
-/** The names of objects in the copy, by their different names in the original. */
-type Renames = ReadonlyMap<string, string>
-
-function redactCommand(command: SessionCommand, redactor: Redactor, renames: Renames): SessionCommand {
-  const rename = (text: string): string => text.replace(/[a-z\d-]+/g, (word) => renames.get(word) ?? word)
-  if (command.do !== 'kubectl') return mapStrings(command, (text) => rename(redactor.redact(text)))
-  const files = mapStrings(command.files, (text) => redactor.redactFile(text))
-  return { ...command, line: rename(redactor.redact(command.line)), files }
-}
 
 /** A password in a Pod template changes its hash, and with it the names that later commands may use. */
 function findRenames(original: Session, copy: Session, input: string): Renames {
@@ -107,7 +81,10 @@ const replayHistory: Replay = (original, redactor, opener, renames) => {
     )
     const copy = bootSession({ scenario: session.scenario, seed: session.seed }, opener.world)
     const copiedPractice = new (opener.getExercises().Practice)(copy, exercise)
-    copiedPractice.replay({ ...record, acts })
+    // The copy's digest always differs, which must not resolve an incident that is still recovering.
+    copiedPractice.replay({ ...record, acts }, undefined, {
+      mayRecover: practice.view.incident?.resolution != null,
+    })
     return { ...original, session: copy, practice: copiedPractice }
   }
   const [file, images] = [rawOptions.file, rawOptions.images].map(

@@ -6,10 +6,17 @@ import { decodeBase64 } from '../../../linux/encodings/base64.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { readWorkingFiles } from '../../../session/history/terminal-files.ts'
 import { listObjectSecrets } from '../../../session/secrets/object-secrets.ts'
-import { containsWord, listStrings, mayHoldSecrets, Redactor } from '../../../session/secrets/redactor.ts'
+import {
+  containsWord,
+  listStrings,
+  mayHoldSecrets,
+  Redactor,
+  withDecodedWords,
+} from '../../../session/secrets/redactor.ts'
 import type { Session } from '../../../session/session.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import { isJsonArray, isJsonObject, parseJson } from '../../../simulator/json.ts'
+import { findDownload } from '../../../tools/downloads/index.ts'
 import { LAST_APPLIED } from '../../../tools/kubectl/commands/last-applied.ts'
 import { getString } from '../../../tools/shared/fields.ts'
 
@@ -67,11 +74,21 @@ export interface UserInput {
   readonly commands: readonly SessionCommand[]
   /** The scenario file and the image definitions. */
   readonly texts: readonly string[]
+  /** Files that no command carries. */
+  readonly files?: readonly (readonly [path: string, text: string])[]
   /** The time of the first input, in microseconds. */
   readonly since: number
   /** The built-in scenario or the exercise, whose values the recipient has anyway. */
   readonly course: unknown
 }
+
+/** Vitrine's own copies of the files at the URLs in the texts, such as the documentation's examples. */
+const listDownloads = (text: string): readonly string[] =>
+  [...new Set(text.match(/https?:\/\/[^\s"';|)]+/g))].flatMap((url) => findDownload(url) ?? [])
+
+const GENERATES_VALUE = /\bopenssl rand\b|\/dev\/u?random\b|\buuidgen\b/
+/** What those commands print. */
+const RANDOM_OUTPUT = /^[\w+/=-]{8,}$/
 
 export function findSessionSecrets(session: Session, input: UserInput): Redactor {
   const { commands, since, course } = input
@@ -79,13 +96,18 @@ export function findSessionSecrets(session: Session, input: UserInput): Redactor
   const lines = commands.flatMap((command) =>
     command.do === 'kubectl' && command.typed ? [command.line] : [],
   )
-  const texts = [...input.texts, ...listStrings(commands), lines.join('\n')]
-  const courseText = listStrings(course).join('\n')
+  const files = [
+    ...(input.files ?? []),
+    ...commands.flatMap((command) => (command.do === 'kubectl' ? Object.entries(command.files) : [])),
+  ]
+  const texts = [...input.texts, ...listStrings([commands, input.files]), lines.join('\n')]
+  const inputText = texts.join('\n')
+  const courseText = [...listStrings(course), ...listDownloads(inputText).map(withDecodedWords)].join('\n')
   const isInCourse = (value: string): boolean => containsWord(courseText, value)
   const submitted = listSubmittedSecrets(session, since)
   if (
     submitted.length === 0 &&
-    !mayHoldSecrets(texts) &&
+    !mayHoldSecrets(texts, files) &&
     listSubmittedSecrets(session, since, true).length === 0
   )
     return new Redactor({ objects: [], isPublic: isInCourse })
@@ -95,12 +117,18 @@ export function findSessionSecrets(session: Session, input: UserInput): Redactor
     const read = (key: string): string => decodeBase64(getString(secret, 'data', key)) ?? ''
     return `${read('token-id')}.${read('token-secret')}`
   })
+  const decodedInput = GENERATES_VALUE.test(inputText) ? withDecodedWords(inputText) : null
+  // The simulation's random values follow from its seed, so the recipient gets them anyway.
+  const isRandom = (value: string): boolean =>
+    decodedInput !== null && RANDOM_OUTPUT.test(value) && !decodedInput.includes(value)
   return new Redactor({
     texts,
+    files,
     objects: [...submitted, ...commands.flatMap((command) => listSecretFiles(command, workingFiles))],
     otherObjects: [...stored, ...listSubmittedSecrets(session, since, true)],
     isPublic: (value) =>
       isInCourse(value) ||
+      isRandom(value) ||
       issuedTokens.some((token) => containsWord(token, value)) ||
       parseServiceAccountToken(value) !== undefined,
     numbersPlaceholders: true,

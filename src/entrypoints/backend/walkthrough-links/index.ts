@@ -2,5 +2,5 @@
 
 export { openLink } from './open-link.ts'
 export { restorePosition } from './session-position.ts'
-export { shareWalkthrough, toLink } from './share-walkthrough.ts'
+export { shareWalkthrough, toLink, withLinkedActions } from './share-walkthrough.ts'
 export { findStepNumber } from './step-numbers.ts'

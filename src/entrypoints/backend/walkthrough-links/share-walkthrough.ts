@@ -65,6 +65,16 @@ function findReadableLink(player: Player, start: StartCluster): WalkthroughLink 
   return describeWalkthrough(linkPlayer, elapsed) === describeWalkthrough(player, elapsed) ? link : null
 }
 
+/** A replay has moved the cursor back, but its later steps depend on the actions after the cursor. */
+export function withLinkedActions<Result>(session: Session, player: Player, read: () => Result): Result {
+  const { cursor, branch } = session
+  return withCursorAt(
+    session,
+    player.session === session ? Math.max(cursor, branch.viewedUntil) : cursor,
+    read,
+  )
+}
+
 /**
  * @param player The player that the page displays, which in a lesson runs a fork of the session.
  * @param shareSession Returns the fragment of a link to `session` at its cursor.
@@ -77,11 +87,8 @@ export function shareWalkthrough(
   shareSession: (position: WalkthroughPosition) => string,
   hidesSecrets: () => boolean,
 ): SharedWalkthrough {
-  // A replay has moved the cursor back, but its later steps depend on the actions after the cursor.
-  const end =
-    player.session === session ? Math.max(session.cursor, session.branch.viewedUntil) : session.cursor
-  const link = withCursorAt(session, end, hidesSecrets) ? null : findReadableLink(player, start)
+  const link = withLinkedActions(session, player, hidesSecrets) ? null : findReadableLink(player, start)
   if (link !== null) return { link }
   const position = capturePosition(player)
-  return { session: withCursorAt(session, end, () => shareSession(position)) }
+  return { session: withLinkedActions(session, player, () => shareSession(position)) }
 }

@@ -254,10 +254,12 @@ export class Practice {
   /**
    * Replays a record, skipping actions that the current version of the exercise rejects.
    * @param until the time to stop at, in microseconds of virtual time. Defaults to the end of the record.
+   * @param options `mayRecover` is false to end there even if the history differs and an incident is still recovering.
    */
   replay(
     { acts: actions, cursor, page, digest }: PracticeRecord,
     until = Number.POSITIVE_INFINITY,
+    { mayRecover = true } = {},
   ): ReplayReport {
     const { session } = this
     const log = new ReplayLog(session)
@@ -279,7 +281,7 @@ export class Practice {
     if (until < end) return log.report(digest, null)
     this.page = Math.min(page ?? this.page, this.exercise.steps.length + 1)
     const report = log.report(digest, cursor)
-    if (report.history !== 'same') this.incident?.finishRecovery()
+    if (report.history !== 'same' && mayRecover) this.incident?.finishRecovery()
     // Without an introduction, the learner sees the first step even if the record was taken before it opened.
     if (this.page === 0 && this.incident === null && this.exercise.intro.text.en.trim() === '')
       this.openPage(1)
