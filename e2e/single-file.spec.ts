@@ -361,3 +361,32 @@ test('links open a step of a node failure and of a rollout, with the same histor
     await site.goto('about:blank')
   }
 })
+
+test('another local file finds no typed password in the storage, and the restored session says so', async ({
+  openCopy,
+  openFile,
+}, info) => {
+  const vitrine = await openCopy(`?${new URLSearchParams(SMALL_LAB)}`)
+  await vitrine.kubectl('kubectl create secret generic db --from-literal=password=hunter2')
+  await writeFile(info.outputPath('other.html'), '<title>Other</title>')
+  const { page: other } = await openFile(info.outputPath('other.html'))
+  const readStorage = (): Promise<string> =>
+    other.evaluate(async () => {
+      const settle = <Result>(request: IDBRequest<Result>) =>
+        new Promise<Result>((resolve) => request.addEventListener('success', () => resolve(request.result)))
+      const records: unknown[] = [{ ...localStorage }]
+      for (const { name = '' } of await indexedDB.databases()) {
+        const database = await settle(indexedDB.open(name))
+        for (const store of Array.from(database.objectStoreNames))
+          records.push(await settle(database.transaction(store).objectStore(store).getAll()))
+        database.close()
+      }
+      return JSON.stringify(records)
+    })
+  await expect.poll(readStorage).toContain('create secret generic db')
+  expect(await readStorage()).not.toContain('hunter2')
+
+  await vitrine.page.reload()
+  await expect(vitrine.page.getByText('restored with placeholders')).toBeVisible()
+  expect(await vitrine.kubectl('kubectl get secret db')).toContain('Opaque')
+})

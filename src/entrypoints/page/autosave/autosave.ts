@@ -25,6 +25,7 @@ import { offerLostFiles, useLostFiles } from './lost-files.ts'
 import { offerLatestWork, offerSession } from './offers.ts'
 import { beginSession, isWorkAtRisk, open } from './open-session.ts'
 import { forgetPresentation, savePresentation } from './saved-presentation.ts'
+import { writeSession } from './saved-secrets.ts'
 import { saveSources } from './saved-sources.ts'
 import { getRule, usesStorage } from './saving-rules.ts'
 import { listCommands } from './session-commands.ts'
@@ -143,6 +144,7 @@ function toSavedSession(snapshot: Snapshot, text: string, isShown: boolean): Sav
     isWork: latest?.isWork === true || hasWork(snapshot) || (isShown && hasOwnSources()),
     isLab: holdsLab(),
     isDismissed: false,
+    ...(latest?.hasPlaceholders && { hasPlaceholders: true }),
     isOwn: snapshot.isOwn,
     hasRunCommand: useHasRunCommand.getState(),
     files,
@@ -188,7 +190,7 @@ function save(isBeforeFrame = false): void {
 
 function store(session: SavedSession, isShown: boolean): void {
   const { writer } = open
-  writer.write(session)
+  void writeSession(writer, session)
   rememberSession(writer.key, session.isLab)
   const application = isShown ? getUserApplication() : null
   if (application !== null) void saveSources(writer, application)

@@ -5,6 +5,7 @@ import type { Snapshot } from '../../../session/protocol/snapshot.ts'
 import { useSessionKey } from '../../../ui/store/page-load.ts'
 import { listRefusedRecords, useUnsavedKeys } from '../../../ui/store/storage.ts'
 import { getUserApplication, useUserFiles } from '../../../ui/store/user-files.ts'
+import { hasWaitingWork } from './saved-secrets.ts'
 import { hasUnsavedSources } from './saved-sources.ts'
 import { getRule, usesStorage } from './saving-rules.ts'
 import type { SavedSession } from './session-format.ts'
@@ -53,5 +54,5 @@ export function isWorkAtRisk(): boolean {
   const cannotStore = Object.keys(useUnsavedKeys.getState()).length > 0 && open.latest?.isWork === true
   // A rehearsal's report can change the files while saving is suspended.
   const application = open.isOnHold ? useUserFiles.getState().application : getUserApplication()
-  return cannotStore || hasUnsavedSources(open.writer, application)
+  return cannotStore || hasWaitingWork(open.writer) || hasUnsavedSources(open.writer, application)
 }

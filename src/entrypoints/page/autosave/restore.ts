@@ -132,7 +132,9 @@ async function reopen(
     // Unless everything has opened, the original stays beside the new record.
     const isWhole = hasAllTimelines && sources !== null && (replay?.skipped.length ?? 0) === 0
     continueSession(session, key, isWhole, sources ?? null)
-    if (replay !== undefined) await notifyReplayMismatch(replay)
+    // Placeholders change the digest, and have their own notice.
+    const isExplained = session.hasPlaceholders === true && replay?.skipped.length === 0
+    if (replay !== undefined && !isExplained) await notifyReplayMismatch(replay)
     offerLostFiles(session.lostFiles)
     if (session.isPlaying && exercise === undefined) await call('play', {})
     return { hasSources: sources != null }
@@ -156,7 +158,8 @@ export async function restoreSession(exercise?: Exercise): Promise<boolean> {
     const restored = found && (await reopen(found, exercise))
     if (found === null || restored === null) return false
     const texts = currentAutosaveTexts()
-    await announceRestored(restored.hasSources ? texts.restoredWithSources : texts.restored)
+    const message = restored.hasSources ? texts.restoredWithSources : texts.restored
+    await announceRestored(found.session.hasPlaceholders ? texts.restoredWithPlaceholders : message)
     if (found.session.isWork && found.session.changedAt < Date.now() - RETURN_MILLIS) void offerBackup()
     return true
   } finally {

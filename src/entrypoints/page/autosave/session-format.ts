@@ -34,6 +34,8 @@ const session = z.object({
   /** False if the session began with the commands of a link or a file. */
   isOwn: z.boolean(),
   hasRunCommand: z.boolean(),
+  /** True if the user's secrets were replaced before it was stored. */
+  hasPlaceholders: z.optional(z.boolean()),
   /** The files of the YAML editor. */
   files: textsByName,
   /** The unsaved text of the terminal's editors, by file name. */
