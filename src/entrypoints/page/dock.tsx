@@ -1,6 +1,7 @@
 // The dock below the timeline, with the terminal and an optional tool beside it. It shares the page's height
 // with the diagram.
 
+import { reserveCopy } from '../../ui/design/copy-text.ts'
 import './dock.css'
 import type { KeyboardEvent } from 'react'
 import { useState } from 'react'
@@ -63,7 +64,7 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
           {kubectl.title}
         </b>
         {runsLabCluster ? (
-          <Button variant="quiet" size="small" className="dock-test" onClick={() => openDialog('test')}>
+          <Button variant="quiet" size="small" className="dock-test" onClick={copyTest}>
             {app.copyTest}
           </Button>
         ) : null}
@@ -155,4 +156,9 @@ function TerminalStrip() {
       <PanelBody panel={terminal} />
     </section>
   )
+}
+
+function copyTest(): void {
+  reserveCopy()
+  openDialog('test')
 }

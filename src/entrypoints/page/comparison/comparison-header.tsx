@@ -7,12 +7,13 @@ import { copyText } from '../../../ui/design/copy-text.ts'
 import { Icon } from '../../../ui/design/playback-icon.tsx'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useLanguageEntries, usePresentEntry } from '../../../ui/page/header/shared-entries.ts'
+import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import { notify } from '../../../ui/store/notices.ts'
 import { isLocalUrl } from '../../../ui/store/page-url.ts'
 import { useLessonUrl } from '../../../ui/store/use-lesson-url.ts'
 import { buildLinkUrl, buildWalkthroughUrl } from '../../../ui/store/walkthrough-url.ts'
 import type { OpenComparison } from './open-comparison.ts'
-import { toAbsoluteUrl } from './open-comparison.ts'
+import { toAbsoluteUrl, toOutgoing, waitForComparison } from './open-comparison.ts'
 import { pageTexts } from './texts.ts'
 
 /** @param comparison null if the link is invalid */
@@ -44,16 +45,24 @@ function Tools({ comparison }: { readonly comparison: OpenComparison }) {
   const language = useLanguage()
   const present = usePresentEntry()
   const [copied, setCopied] = useState<string | null>(null)
-  const { parameters, seed, profile } = comparison.route
-  const link = toAbsoluteUrl(
-    buildLinkUrl([...parameters, ...Object.entries({ seed, profile })], { lang: language }),
-  )
-  const isLocal = isLocalUrl(link)
-  const renderCopy = (label: string, getText: () => string, isDisabled = false) => (
+  const buildLink = ({ route: { parameters, seed, profile } }: OpenComparison): string =>
+    toAbsoluteUrl(buildLinkUrl([...parameters, ...Object.entries({ seed, profile })], { lang: language }))
+  async function copy(label: string, format: (outgoing: OpenComparison) => string): Promise<void> {
+    const write = (complete: OpenComparison): string => {
+      const outgoing = toOutgoing(complete)
+      if (outgoing !== complete) notify(texts.secretsReplaced, { severity: 'info' })
+      return format(outgoing)
+    }
+    // A link's secrets are known once its comparison is complete.
+    const isKnown = comparison.view.isComplete || comparison.source === 'catalog'
+    if (await copyText(isKnown ? write(comparison) : waitForComparison().then(write))) setCopied(label)
+    else notify(app.copyFailed)
+  }
+  const renderCopy = (label: string, format: (outgoing: OpenComparison) => string, isDisabled = false) => (
     <Button
       variant="quiet"
       disabled={isDisabled}
-      onClick={async () => ((await copyText(getText())) ? setCopied(label) : notify(app.copyFailed))}
+      onClick={() => copy(label, format).catch((error: unknown) => notify(getErrorMessage(error)))}
       onBlur={() => setCopied(null)}
     >
       {copied === label ? <Icon name="done" /> : null}
@@ -65,14 +74,20 @@ function Tools({ comparison }: { readonly comparison: OpenComparison }) {
       <span className="visually-hidden" role="status">
         {copied === null ? null : app.copied}
       </span>
-      {renderCopy(share.copy, () => {
-        if (isLocal) notify(texts.linkIsLocal)
+      {renderCopy(share.copy, (outgoing) => {
+        const link = buildLink(outgoing)
+        if (isLocalUrl(link)) notify(texts.linkIsLocal)
         return link
       })}
       {renderCopy(
         texts.copyMarkdown,
-        () =>
-          formatComparison({ ...comparison, link: link.startsWith('file:') ? undefined : link }, language),
+        (outgoing) => {
+          const link = buildLink(outgoing)
+          return formatComparison(
+            { ...outgoing, link: link.startsWith('file:') ? undefined : link },
+            language,
+          )
+        },
         !comparison.view.isComplete,
       )}
       <Button variant="quiet" aria-keyshortcuts={present.shortcut} onClick={present.run}>

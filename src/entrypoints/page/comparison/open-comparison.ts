@@ -116,17 +116,36 @@ export async function openComparison(route: ComparisonRoute): Promise<void> {
 
 export const toAbsoluteUrl = (url: string): string => new URL(url, window.location.href).href
 
-/** Implements `vitrine.comparison()`. */
-export async function reportComparison(): Promise<ComparisonReport> {
+/** Returns a complete comparison with placeholders for its secrets, or itself if it has none. */
+export function toOutgoing(comparison: OpenComparison): OpenComparison {
+  const { source, route, view } = comparison
+  if (source === 'catalog' || view.redacted === undefined) return comparison
+  const values = new Map(view.redacted.values)
+  const parameters = route.parameters.map(([name, value]) => [name, values.get(value) ?? value] as const)
+  const parsed = parseComparison({ ...route, parameters })
+  // A placeholder can make a label too long to parse.
+  const question = describeLink(
+    'spec' in parsed ? parsed.spec : { setup: [], runs: [], test: [], checks: [] },
+  )
+  return { ...question, route: { ...route, parameters }, view: view.redacted.view }
+}
+
+/** Rejects if the comparison fails. */
+export async function waitForComparison(): Promise<OpenComparison> {
   const state = useComparison.getState()
   if (state !== null && 'error' in state) throw state.error
   if (state === null || !state.view.isComplete) {
     await new Promise<void>((resolve) => {
       const unsubscribe = useComparison.subscribe(() => resolve(unsubscribe()))
     })
-    return reportComparison()
+    return waitForComparison()
   }
-  const { runs, rows, same } = state.view
+  return state
+}
+
+/** Implements `vitrine.comparison()`. */
+export async function reportComparison(): Promise<ComparisonReport> {
+  const { runs, rows, same } = (await waitForComparison()).view
   return {
     runs: runs.map(({ label, link }) => ({
       label,

@@ -7,6 +7,8 @@ const en = {
   backToAnswer: 'Back to the answer',
   copyMarkdown: 'Copy as Markdown',
   linkIsLocal: 'This link opens only on this computer. Elsewhere, paste it into Vitrine’s search box.',
+  secretsReplaced:
+    'In the copy, placeholders replace the passwords that Vitrine recognized. Check it for others.',
   play: 'Play',
   playRun: (label: string) => `Play: ${label}`,
   customTitle: 'What differs between these runs?',
@@ -28,6 +30,7 @@ const zhCN: Texts<typeof en> = {
   backToAnswer: '返回结论',
   copyMarkdown: '复制为 Markdown',
   linkIsLocal: '此链接仅限本机打开。在其他电脑上，请把它粘贴到 Vitrine 的搜索框中。',
+  secretsReplaced: '复制的内容中，识别出的密码已替换为占位符。请检查是否还有遗漏。',
   play: '播放',
   playRun: (label) => `播放：${label}`,
   customTitle: '这几组操作的结果有什么不同？',

@@ -12,6 +12,7 @@ import { call } from '../../store/backend.ts'
 import { useMode } from '../../store/mode.ts'
 import { useSettings } from '../../store/settings.ts'
 import { useView } from '../../store/view.ts'
+import { OutgoingList } from '../exports/outgoing-list.tsx'
 import { SecretsChoice, useIncludesSecrets, withSecretsChoice } from '../exports/secrets-choice.tsx'
 import { buildShareLink } from '../frame/share-link.ts'
 import type { BuildInfo } from './bug-report.ts'
@@ -67,6 +68,7 @@ export function ReportForm({ buildInfo }: { readonly buildInfo: BuildInfo }) {
       <TextArea ref={textAreaRef} readOnly className="mono" rows={7} aria-label={texts.text} value={text} />
       <p className="about-note">{link === null ? texts.noLink : texts.linkNote}</p>
       <SecretsChoice />
+      {link === null ? null : <OutgoingList />}
       <div className="about-actions">
         <Button variant={isIssueComplete ? 'secondary' : 'primary'} onClick={() => void copy()}>
           {texts.copy}

@@ -1,5 +1,6 @@
 // The menu entries that save the current step as an image, copy its answer, and print its walkthrough as a handout.
 
+import { copyAnswer } from './copy-answer.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { getErrorMessage } from '../../store/error-message.ts'
 import { notify } from '../../store/notices.ts'
@@ -23,7 +24,6 @@ async function saveAnswer(): Promise<void> {
 }
 
 async function copyMarkdown(): Promise<void> {
-  const { copyAnswer } = await import('./copy-answer.ts')
   if (await copyAnswer())
     notify(exportTexts[useSettings.getState().language].markdown.copied, { severity: 'info' })
 }

@@ -2,8 +2,8 @@
 
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import type { OutgoingOptions } from '../../../session/protocol/calls.ts'
 import { SECRETS_REMAIN } from '../../../session/protocol/calls.ts'
+import type { OutgoingOptions } from '../../../session/protocol/outgoing.ts'
 import { Checkbox, Field } from '../../design/controls/field.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { call } from '../../store/backend.ts'

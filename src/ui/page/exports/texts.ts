@@ -9,6 +9,7 @@ const en = {
     copy: 'Copy as Markdown',
     copied: 'Copied as Markdown',
     noLink: 'The copy has no link, because the link would contain a Secret’s value or a password.',
+    noAnswer: 'Nothing was copied, because the answer has closed.',
     refused: 'The browser didn’t allow copying.',
     download: 'Save as a file',
     steps: 'Steps',
@@ -61,6 +62,7 @@ const zhCN: Texts<typeof en> = {
     copy: '复制为 Markdown',
     copied: '已复制为 Markdown',
     noLink: '链接中会带有 Secret 的值或密码，因此复制的内容不含链接。',
+    noAnswer: '结论已关闭，未能复制。',
     refused: '浏览器不允许复制。',
     download: '保存为文件',
     steps: '步骤',
@@ -109,16 +111,26 @@ export const exportTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }
 
 const choiceEn = {
   include: 'Include Secret values and passwords',
-  replaced: 'Placeholders replace them in what you share.',
+  replaced: 'Placeholders replace the ones that Vitrine recognizes.',
   included: 'Anyone who gets the link or the file can read them.',
   refused: 'Sharing this session requires them. Include them only if they aren’t real.',
+  contents: 'Commands and files that you share',
+  marked: (count: number) =>
+    count === 0 ? '' : `${count} ${count === 1 ? 'placeholder is' : 'placeholders are'} marked. `,
+  check: 'Vitrine can’t recognize every secret, so check the text before you share it.',
+  omitted: (count: number) =>
+    `${count} more ${count === 1 ? 'is' : 'are'} shared too, but too long to show here.`,
 }
 
 const choiceZhCN: Texts<typeof choiceEn> = {
   include: '包含 Secret 的值和密码',
-  replaced: '分享的内容中，它们已替换为占位符。',
+  replaced: 'Vitrine 识别出的值已替换为占位符。',
   included: '拿到链接或文件的人都能看到这些值。',
   refused: '分享此会话需要这些值。请确认它们不是真实凭据，再选择包含。',
+  contents: '将要分享的命令和文件',
+  marked: (count) => (count === 0 ? '' : `已标出 ${count} 处占位符。`),
+  check: 'Vitrine 无法识别所有敏感信息，分享前请自行检查。',
+  omitted: (count) => `另有 ${count} 项也会分享，但内容过长，未在此显示。`,
 }
 
 export const choiceTexts: Translations<typeof choiceEn> = { en: choiceEn, 'zh-CN': choiceZhCN }

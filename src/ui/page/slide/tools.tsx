@@ -6,6 +6,7 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
 import { closeDialog, openDialog, openTerminal, setPresent, useMode } from '../../store/mode.ts'
 import { useView } from '../../store/view.ts'
+import { copyWalkthroughLink } from '../exports/copy-link.tsx'
 import { useSaveEntries } from '../exports/save-entries.ts'
 import { openNotes } from '../frame/open-notes.ts'
 import type { MenuSection } from '../header/menu-entry.ts'
@@ -33,7 +34,7 @@ export function SlideTools({ menu }: { readonly menu: MenuSection }) {
   const tools: MenuSection = [
     { label: texts.showDetails, run: () => showDetails(true) },
     { label: texts.typeCommand, shortcut: formatShortcut('terminal'), run: openTerminal },
-    ...(hasWalkthroughLink ? [{ label: share.copy, run: () => openDialog('walkthrough-link') }] : []),
+    ...(hasWalkthroughLink ? [{ label: share.copy, run: copyWalkthroughLink }] : []),
     { label: app.share, run: () => openDialog('share') },
   ]
   return (

@@ -1,7 +1,7 @@
 // Grades an exam task by replaying the student's actions in the exam page's session and running the check
 // there.
 
-import type { OutgoingOptions } from '../../../../session/protocol/calls.ts'
+import type { OutgoingOptions } from '../../../../session/protocol/outgoing.ts'
 import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'

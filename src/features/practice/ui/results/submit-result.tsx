@@ -4,7 +4,7 @@
 import { STUDENT_KEY, studentFormat } from './student-format.ts'
 import './submit-result.css'
 import { useId, useState } from 'react'
-import type { OutgoingOptions } from '../../../../session/protocol/calls.ts'
+import type { OutgoingOptions } from '../../../../session/protocol/outgoing.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Input, TextArea } from '../../../../ui/design/controls/field.tsx'
 import { copyText } from '../../../../ui/design/copy-text.ts'
@@ -51,7 +51,7 @@ export function SubmitResult({
   if (isReplay) return null
   const nameLength = studentName.trim().length
   const isNameTooLong = nameLength > MAX_NAME_LENGTH
-  const copy = async (): Promise<void> => {
+  const writeSubmission = async (): Promise<string> => {
     writeStored(studentFormat, STUDENT_KEY, { name: studentName })
     const path = buildResultUrl({
       search,
@@ -65,10 +65,13 @@ export function SubmitResult({
     })
     const url = new URL(path, window.location.href).href
     const time = new Date(startedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
-    const submission = texts.submission(studentName.trim(), summary, time, url)
+    return texts.submission(studentName.trim(), summary, time, url)
+  }
+  const copy = async (): Promise<void> => {
+    const submission = writeSubmission()
     const isCopied = await copyText(submission)
     setState(isCopied ? 'copied' : 'open')
-    setUncopiedText(isCopied ? null : submission)
+    setUncopiedText(isCopied ? null : await submission)
   }
   if (state === 'closed')
     return (

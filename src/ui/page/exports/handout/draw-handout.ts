@@ -2,6 +2,7 @@
 // position and history untouched.
 
 import type { Handout } from '../../../../session/protocol/handout.ts'
+import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 import { call } from '../../../store/backend.ts'
 import { useView, waitForView } from '../../../store/view.ts'
 import { drawArchitecture, stackDrawings } from '../draw-view.tsx'
@@ -12,6 +13,21 @@ export interface DrawnHandout extends Handout {
   /** One for each row. */
   readonly figures: readonly SVGElement[]
   readonly keyEntries: readonly KeyEntry[]
+}
+
+const isCaption = (key: string, value: unknown): value is string =>
+  typeof value === 'string' && (LANGUAGES as readonly string[]).includes(key)
+
+async function redactCaptions(handout: Handout): Promise<Handout> {
+  const texts: string[] = []
+  const json = JSON.stringify(handout, (key, value: unknown) => {
+    if (isCaption(key, value)) texts.push(value)
+    return value
+  })
+  const redacted = await call('redactTexts', texts)
+  return JSON.parse(json, (key, value: unknown) =>
+    isCaption(key, value) ? redacted[texts.indexOf(value)] : value,
+  ) as Handout
 }
 
 async function showRow(index: number): Promise<void> {
@@ -31,7 +47,7 @@ export async function drawHandout(
   const figures: SVGElement[] = []
   const keyEntries: KeyEntry[] = []
   try {
-    const handout = await call('openHandout')
+    const handout = await redactCaptions(await call('openHandout'))
     for (const index of handout.rows.keys()) {
       signal.throwIfAborted()
       onProgress(index + 1, handout.rows.length)

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { Button } from '../../../design/controls/button.tsx'
 import { Checkbox, Field, Input } from '../../../design/controls/field.tsx'
-import { copyText } from '../../../design/copy-text.ts'
+import { copyReserved, copyText } from '../../../design/copy-text.ts'
 import { EmbedSnippet } from '../../../design/embed-snippet.tsx'
 import type { Size } from '../../../design/use-size.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
@@ -30,14 +30,14 @@ export function LinkSection({ name, hint, buildLink, error, embedSize, copiesAtO
   const [copyState, setCopyState] = useState<'idle' | 'copied' | 'refused'>('idle')
   const field = useRef<HTMLInputElement>(null)
   const link = buildLink?.(isPresentationLink ? 'present' : null) ?? null
-  const copy = (): void => {
+  const copy = (write: (text: string) => Promise<boolean>): void => {
     field.current?.select()
-    if (link !== null) void copyText(link).then((isCopied) => setCopyState(isCopied ? 'copied' : 'refused'))
+    if (link !== null) void write(link).then((isCopied) => setCopyState(isCopied ? 'copied' : 'refused'))
   }
   const copyFirstLink = useEffectEvent(copy)
   const isDue = copiesAtOnce && link !== null
   useEffect(() => {
-    if (isDue) copyFirstLink()
+    if (isDue) copyFirstLink(copyReserved)
   }, [isDue])
   return (
     <section aria-labelledby="share-link">
@@ -52,7 +52,7 @@ export function LinkSection({ name, hint, buildLink, error, embedSize, copiesAtO
           value={link ?? (error === null ? texts.creatingLink : '')}
           onFocus={({ target }) => target.select()}
         />
-        <Button variant="primary" disabled={link === null} onClick={copy}>
+        <Button variant="primary" disabled={link === null} onClick={() => copy(copyText)}>
           {copyState === 'copied' ? texts.copied : texts.copy}
         </Button>
       </div>

@@ -1,7 +1,7 @@
 // The share dialog: a link that replays the session, lesson downloads, and trace exports.
 
 import { useContext, useEffect, useState } from 'react'
-import type { OutgoingOptions } from '../../../../session/protocol/calls.ts'
+import type { OutgoingOptions } from '../../../../session/protocol/outgoing.ts'
 import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { useLazyTexts, useTexts, useTranslate } from '../../../i18n/use-texts.ts'
@@ -18,6 +18,7 @@ import {
   getExportFileName,
   saveFile,
 } from '../../exports/export-files.ts'
+import { OutgoingList } from '../../exports/outgoing-list.tsx'
 import { SecretsChoice, useIncludesSecrets, withSecretsChoice } from '../../exports/secrets-choice.tsx'
 import { SingleFileButton } from '../../exports/single-file.tsx'
 import type { LinkParts } from '../../frame/share-link.ts'
@@ -45,6 +46,7 @@ export function SharePanel() {
       <SecretsChoice key={openCount} />
       <LessonFiles key={`lesson ${key}`} />
       {isInWalkthrough ? <WalkthroughLink key={key} /> : <ShareLink key={key} />}
+      <OutgoingList key={`list ${openCount}`} isWalkthrough={isInWalkthrough} />
       <OpenSection onOpen={() => setOpenCount(openCount + 1)} />
       <Exports />
     </div>

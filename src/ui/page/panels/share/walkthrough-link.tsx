@@ -6,6 +6,7 @@ import type { Size } from '../../../design/use-size.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { call } from '../../../store/backend.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
+import { OutgoingList } from '../../exports/outgoing-list.tsx'
 import { SecretsChoice, useIncludesSecrets, withSecretsChoice } from '../../exports/secrets-choice.tsx'
 import { buildSharedUrl } from '../../exports/shared-url.ts'
 import { LinkSection } from './link-section.tsx'
@@ -40,5 +41,6 @@ export const WalkthroughLinkPanel = () => (
   <div className="share">
     <SecretsChoice />
     <WalkthroughLink key={String(useIncludesSecrets())} copiesAtOnce />
+    <OutgoingList isWalkthrough />
   </div>
 )

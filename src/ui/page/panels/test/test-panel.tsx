@@ -4,7 +4,7 @@ import './test.css'
 import { useEffect, useState } from 'react'
 import { Button } from '../../../design/controls/button.tsx'
 import { TextArea } from '../../../design/controls/field.tsx'
-import { copyText } from '../../../design/copy-text.ts'
+import { copyReserved, copyText } from '../../../design/copy-text.ts'
 import { useLazyTexts, useTexts } from '../../../i18n/use-texts.ts'
 import { call } from '../../../store/backend.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
@@ -29,9 +29,8 @@ function CopiedTest() {
     withSecretsChoice((options) => call('export', 'test', options)).then(
       async (testSource) => {
         setSource(testSource)
-        // The browser may deny clipboard access because the click is no longer recent. The Copy button is the
-        // fallback.
-        if (await copyText(testSource)) setCopied(true)
+        // If the browser denies clipboard access, the Copy button is the fallback.
+        if (await copyReserved(testSource)) setCopied(true)
       },
       (reason: unknown) => setErrorMessage(getErrorMessage(reason)),
     )

@@ -1,8 +1,9 @@
-// The button that copies an answer as Markdown. The code that writes it is loaded on the first click.
+// The button that copies an answer as Markdown.
 
 import { useState } from 'react'
 import { Button } from '../../../../design/controls/button.tsx'
 import { useTexts } from '../../../../i18n/use-texts.ts'
+import { copyAnswer } from '../../../../page/exports/copy-answer.ts'
 import { getErrorMessage } from '../../../../store/error-message.ts'
 import { notify } from '../../../../store/notices.ts'
 import { answerTexts } from './texts.ts'
@@ -15,9 +16,7 @@ export function CopyButton() {
   async function copy(): Promise<void> {
     if (state === 'busy') return
     setState('busy')
-    const isCopied = await import('../../../../page/exports/copy-answer.ts')
-      .then(({ copyAnswer }) => copyAnswer())
-      .catch((error: unknown) => notify(getErrorMessage(error)))
+    const isCopied = await copyAnswer().catch((error: unknown) => notify(getErrorMessage(error)))
     setState(isCopied ? 'copied' : 'idle')
     window.setTimeout(() => setState((now) => (now === 'copied' ? 'idle' : now)), CONFIRMATION_MILLIS)
   }
