@@ -1,11 +1,11 @@
 // The menu entries that save the current step as an image, copy its answer, and print its walkthrough as a handout.
 
-import { copyAnswer } from './copy-answer.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { getErrorMessage } from '../../store/error-message.ts'
 import { notify } from '../../store/notices.ts'
 import { useSettings } from '../../store/settings.ts'
 import { useView } from '../../store/view.ts'
+import { copyAnswer } from './copy-answer.ts'
 import { buildExportContent, getExportFileName, saveFile } from './export-files.ts'
 import { hasWalkthrough, isArchitectureShown, namePicture } from './picture-name.ts'
 import { exportTexts } from './texts.ts'
