@@ -406,6 +406,7 @@ export const layers: readonly Layer[] = [
       SHARED,
       LOCALIZED_TEXT,
       JSON_VALUES,
+      DECOMPRESS,
     ],
     types: viewTypes,
     packages: [...pagePackages, '@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
@@ -476,7 +477,12 @@ export const guardedPackages = [
     packages: ['node:fs', 'fs'],
     safeNames: ['existsSync', 'lstatSync', 'mkdirSync', 'mkdtempSync', 'rmSync', 'writeFileSync'],
     // The page server and the differential tests read only the project's files.
-    owners: [USER_FILES, 'src/entrypoints/server/page-files.ts', 'src/entrypoints/differential/'],
+    owners: [
+      USER_FILES,
+      'src/entrypoints/server/page-files.ts',
+      'src/entrypoints/server/page-port.ts',
+      'src/entrypoints/differential/',
+    ],
     reason: `Read files through ${USER_FILES}, which stays inside the paths that the user named.`,
   },
   {

@@ -2,15 +2,15 @@
 // both use one fixed port, and share a server that is already running. They find each other through a folder of this
 // installation, and send no request to a port that another program may own.
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { readNamedFile } from '../user-files/user-files.ts'
 
 export const DEFAULT_PAGE_PORT = 4173
 /** The following ports are tried in order, so that the same conflict leads to the same origin each time. */
 const PORT_COUNT = 20
 
+/** @public `scripts/run/start.mjs` loads it at run time. */
 export const isPortFree = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const probe = createServer()
@@ -39,7 +39,7 @@ export function announceServer(sharedFolder: string, port: number): () => void {
 
 function isAnnounced(sharedFolder: string, port: number): boolean {
   try {
-    const pid = Number(readNamedFile(getMarker(sharedFolder, port)))
+    const pid = Number(readFileSync(getMarker(sharedFolder, port), 'utf8'))
     // Signal 0 only tests whether the process exists.
     return pid > 0 && process.kill(pid, 0)
   } catch {

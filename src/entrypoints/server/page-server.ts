@@ -33,7 +33,10 @@ const toUrlSuffix = (content: PageContent, filePath: string): string =>
     ? `?file=${filePath}`
     : `?scenario=${encodeURIComponent(content.scenario)}#${content.link}`
 
-/** Returns false unless the request is for a file that another command has left in the shared folder. */
+/**
+ * Returns false unless the request is for a file that another command has left in the shared folder.
+ * @public `scripts/run/start.mjs` loads it at run time.
+ */
 export function sendSharedFile(
   sharedFolder: string,
   request: IncomingMessage,
