@@ -50,7 +50,7 @@ test('explains a wrong solution, accepts an alternative one, and shows the submi
   const { results } = texts
   await column.getByRole('button', { name: results.copy }).click()
   // Over plain HTTP, the page can't write through the Clipboard API.
-  await page.evaluate(() => Reflect.set(navigator.clipboard, 'writeText', undefined))
+  await page.evaluate(() => Object.assign(navigator.clipboard, { write: undefined, writeText: undefined }))
   await page.keyboard.insertText('n'.repeat(61))
   await page.keyboard.press('Enter')
   await expect(column.getByRole('textbox', { name: results.name })).toHaveValue('n'.repeat(61))

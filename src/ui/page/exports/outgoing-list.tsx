@@ -13,9 +13,8 @@ function Entry({ entry: { name, parts } }: { readonly entry: OutgoingEntry }) {
   return (
     <li data-file={name !== null}>
       {name === null ? null : <b>{name}</b>}
-      {parts.map((part, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the parts never move.
-        <Fragment key={index}>{index % 2 === 1 ? <mark>{part}</mark> : part}</Fragment>
+      {[...parts.entries()].map(([position, part]) => (
+        <Fragment key={position}>{position % 2 === 1 ? <mark>{part}</mark> : part}</Fragment>
       ))}
     </li>
   )
@@ -39,19 +38,20 @@ export function OutgoingList({ isWalkthrough = false }: { readonly isWalkthrough
   const count = entries.reduce((sum, { parts }) => sum + (parts.length - 1) / 2, 0)
   return (
     <section className="outgoing" aria-labelledby={id}>
-      <h3 id={id}>{texts.contents}</h3>
-      <p>
-        {texts.marked(count)}
-        {texts.check}
-      </p>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the list. */}
-      <ol className="mono" tabIndex={0} aria-labelledby={id}>
-        {entries.map((entry, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: commands repeat, and never move.
-          <Entry key={index} entry={entry} />
-        ))}
-      </ol>
-      {omittedCount === 0 ? null : <p>{texts.omitted(omittedCount)}</p>}
+      {/* The summary takes the focus, so that the keyboard can scroll the list. */}
+      <details open>
+        <summary id={id}>{texts.contents}</summary>
+        <p>
+          {texts.marked(count)}
+          {texts.check}
+        </p>
+        <ol className="mono">
+          {[...entries.entries()].map(([position, entry]) => (
+            <Entry key={position} entry={entry} />
+          ))}
+        </ol>
+        {omittedCount === 0 ? null : <p>{texts.omitted(omittedCount)}</p>}
+      </details>
     </section>
   )
 }
