@@ -1,3 +1,5 @@
+// Drags files from the disk through the DevTools protocol, so that the page gets trusted events.
+
 import type { Page } from '@playwright/test'
 
 /** Drops files or folders from the disk on the page, as the operating system would. */

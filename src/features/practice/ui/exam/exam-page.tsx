@@ -4,7 +4,7 @@
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { EXAM_ATTEMPT_PARAM } from '../../../../ui/store/editor-drafts.ts'
 import './exam.css'
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import about from '../../../../cluster/api/release.ts?about'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { ConfirmButton } from '../../../../ui/design/controls/confirm-button.tsx'
@@ -83,13 +83,13 @@ export function ExamPage() {
   const courseResult = useCourse(BUILT_IN_FOLDER)
   useDocumentAttributes()
   useEffect(startExamAutosave, [])
-  const exercises =
-    courseResult !== null && 'course' in courseResult ? flattenExercises(courseResult.course) : []
-  const tasks = buildExamTasks(exercises, spec)
-  const hasTasks = tasks.length > 0
+  const exercises = useMemo(
+    () => (courseResult !== null && 'course' in courseResult ? flattenExercises(courseResult.course) : []),
+    [courseResult],
+  )
+  const tasks = useMemo(() => buildExamTasks(exercises, spec), [exercises, spec])
   // A saved attempt may have tasks that couldn't be graded at the time.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `tasks` is rebuilt on every render
-  useEffect(() => void retryGrading(tasks), [hasTasks])
+  useEffect(() => void retryGrading(tasks), [tasks])
   if (isInOtherTab) return <Unavailable message={texts.exam.inOtherTab} action={texts.exam.continueHere} />
   if (courseResult !== null && 'error' in courseResult)
     return <Unavailable message={app.notDownloaded} action={app.retry} />
