@@ -10,6 +10,7 @@ import { panels } from '../../ui/page/panels/index.ts'
 import type { Panel } from '../../ui/page/panels/shared/panel.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
 import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../ui/store/mode.ts'
+import { getErrorMessage } from '../../ui/store/error-message.ts'
 import { notify } from '../../ui/store/notices.ts'
 
 export const Dialog = loadable(async () => (await import('../../ui/design/controls/dialog.tsx')).Dialog)
@@ -36,8 +37,8 @@ export function DialogPanel() {
 
 /** Closes the dialog, so that its button can try again. */
 function FailedDialog({ downloadError }: RenderFailure) {
-  const { notDownloaded, panelFailed } = useTexts().app
-  const message = downloadError === null ? panelFailed : notDownloaded
+  const { panelFailed } = useTexts().app
+  const message = downloadError === null ? panelFailed : getErrorMessage(downloadError)
   useEffect(() => {
     notify(message)
     openDialog(null)

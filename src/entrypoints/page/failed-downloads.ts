@@ -1,9 +1,8 @@
 // Handles failed downloads of the page's code and styles, wherever they were started.
 
-import { loadTexts } from '../../ui/i18n/load-texts.ts'
 import { isDownloadFailure, markDownloadFailure, useSettledDownloadCount } from '../../ui/store/download.ts'
 import { notify } from '../../ui/store/notices.ts'
-import { useSettings } from '../../ui/store/settings.ts'
+import { getErrorMessage } from '../../ui/store/error-message.ts'
 
 export function handleFailedDownloads(): void {
   // Vite reports the error with which a dynamic import is about to reject.
@@ -11,11 +10,7 @@ export function handleFailedDownloads(): void {
   window.addEventListener('unhandledrejection', (event) => {
     if (!isDownloadFailure(event.reason)) return
     event.preventDefault()
-    loadTexts(useSettings.getState().language).then(
-      ({ app }) => notify(app.notDownloaded),
-      // Without texts, the page hasn't started, and index.html says so.
-      () => {},
-    )
+    notify(getErrorMessage(event.reason))
   })
   retryStylesheets()
 }

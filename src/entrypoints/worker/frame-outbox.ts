@@ -5,7 +5,7 @@ import type { BackendMessage } from '../../session/protocol/calls.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
 
 /** Playback uses one of them, so that the frame of a call doesn't wait for a paint. */
-export const MAX_UNACKNOWLEDGED_FRAMES = 2
+const MAX_UNACKNOWLEDGED_FRAMES = 2
 /** The clients of a served cluster can start steps faster than the page shows them. Further steps are merged. */
 const MAX_QUEUED_FRAMES = 64
 

@@ -62,8 +62,6 @@ export const app = {
   copy: 'Copy',
   copied: 'Copied',
   copyFailed: 'The browser blocked clipboard access. Copy the text manually.',
-  notDownloaded:
-    'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If that doesn’t help, reload the page.',
   downloadFailed:
     'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If a command is waiting, Ctrl+C cancels it.',
   budgetPaused: {

@@ -61,7 +61,6 @@ export const app: Texts<typeof english> = {
   copy: '复制',
   copied: '已复制',
   copyFailed: '浏览器已禁止访问剪贴板，请手动复制。',
-  notDownloaded: '部分组件下载失败。请检查网络后重试；如果仍然失败，请刷新页面。',
   downloadFailed: '部分组件下载失败。请检查网络后重试。如果有命令正在等待，可按 Ctrl+C 取消。',
   budgetPaused: {
     steps: () => '计算量异常大，模拟已暂停。你打开的链接或文件中可能有死循环。',

@@ -10,12 +10,13 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { ConfirmButton } from '../../../../ui/design/controls/confirm-button.tsx'
 import { LoadingBoundary } from '../../../../ui/design/loading-boundary.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
-import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { LocalLinkNote } from '../../../../ui/page/exports/single-file.tsx'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../../ui/page/frame/notices.tsx'
 import { PageHeader } from '../../../../ui/page/header/page-header.tsx'
+import { NOT_DOWNLOADED } from '../../../../ui/store/error-message.ts'
 import { isRevisit } from '../../../../ui/store/page-load.ts'
 import { buildPageUrl } from '../../../../ui/store/page-url.ts'
 import { useUnsavedKeys } from '../../../../ui/store/storage.ts'
@@ -77,6 +78,7 @@ function resolveCurrentExam(): ExamSpec {
 export function ExamPage() {
   const texts = useTexts(practiceTexts)
   const { app } = useTexts()
+  const translate = useTranslate()
   const phase = useExam((exam) => exam.phase)
   const [spec] = useState(resolveCurrentExam)
   const isInOtherTab = useIsInOtherTab()
@@ -92,7 +94,7 @@ export function ExamPage() {
   useEffect(() => void retryGrading(tasks), [tasks])
   if (isInOtherTab) return <Unavailable message={texts.exam.inOtherTab} action={texts.exam.continueHere} />
   if (courseResult !== null && 'error' in courseResult)
-    return <Unavailable message={app.notDownloaded} action={app.retry} />
+    return <Unavailable message={translate(NOT_DOWNLOADED)} action={app.retry} />
   if (phase === 'before') return <ExamIntro spec={spec} isReady={exercises.length > 0} />
   return (
     <div className="exam">
