@@ -1,6 +1,7 @@
 // Handles failed downloads of the page's code and styles, wherever they were started.
 
-import { isDownloadFailure, markDownloadFailure, useSettledDownloadCount } from '../../ui/store/download.ts'
+import { useSettledDownloadCount } from '../../ui/store/download.ts'
+import { isDownloadFailure, markDownloadFailure } from '../../ui/store/download-failures.ts'
 import { notify } from '../../ui/store/notices.ts'
 import { getErrorMessage } from '../../ui/store/error-message.ts'
 

@@ -1,6 +1,7 @@
 // Caches the downloads that components suspend on: their code and their texts.
 
 import { create } from 'zustand'
+import { markDownloadFailure } from './download-failures.ts'
 
 export class DownloadError extends Error {
   override readonly name = 'DownloadError'
@@ -10,16 +11,9 @@ export class DownloadError extends Error {
   constructor(cause: unknown, retry: () => Promise<unknown>) {
     super(cause instanceof Error ? cause.message : String(cause), { cause })
     this.retry = retry
+    markDownloadFailure(this)
   }
 }
-
-const downloadFailures = new WeakSet<object>()
-
-/** Records that a failed request caused this error, whose own message differs between browsers and helps nobody. */
-export const markDownloadFailure = (error: Error): void => void downloadFailures.add(error)
-
-export const isDownloadFailure = (error: unknown): boolean =>
-  error instanceof DownloadError || (error instanceof Error && downloadFailures.has(error))
 
 export interface Download<Value> {
   /**

@@ -4,7 +4,7 @@ import { EncodingError } from '../../session/shared/decode-file.ts'
 import { quoteValue } from '../../session/shared/quote-value.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { CallRefused } from './backend-connection.ts'
-import { isDownloadFailure } from './download.ts'
+import { isDownloadFailure } from './download-failures.ts'
 import { useSettings } from './settings.ts'
 
 /** It isn't in a catalog, which may be what is missing. */

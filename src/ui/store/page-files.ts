@@ -2,7 +2,7 @@
 // The single-file build embeds them, and unpacks them before this module runs
 // (src/entrypoints/page/single-file/).
 
-import { markDownloadFailure } from './download.ts'
+import { markDownloadFailure } from './download-failures.ts'
 
 /** The single-file build, which is itself an asset so that the page can offer it for download. */
 export const SINGLE_FILE = 'vitrine.html'
