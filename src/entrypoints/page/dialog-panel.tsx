@@ -9,8 +9,8 @@ import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/page/panels/index.ts'
 import type { Panel } from '../../ui/page/panels/shared/panel.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
-import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../ui/store/mode.ts'
 import { getErrorMessage } from '../../ui/store/error-message.ts'
+import { openDialog, SAVED_WORK_DIALOG, useMode } from '../../ui/store/mode.ts'
 import { notify } from '../../ui/store/notices.ts'
 
 export const Dialog = loadable(async () => (await import('../../ui/design/controls/dialog.tsx')).Dialog)

@@ -2,8 +2,8 @@
 
 import { useSettledDownloadCount } from '../../ui/store/download.ts'
 import { isDownloadFailure, markDownloadFailure } from '../../ui/store/download-failures.ts'
-import { notify } from '../../ui/store/notices.ts'
 import { getErrorMessage } from '../../ui/store/error-message.ts'
+import { notify } from '../../ui/store/notices.ts'
 
 export function handleFailedDownloads(): void {
   // Vite reports the error with which a dynamic import is about to reject.

@@ -1,18 +1,13 @@
 // Keeps large records in IndexedDB: sessions, their files and imported exercises. Small ones are in `storage.ts`.
 
-import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { deleteOldRecords, moveOldRecords, readEntries } from './default-database.ts'
 import { ObjectStore } from './object-store.ts'
 import { useSettings } from './settings.ts'
 import type { Listing } from './storage.ts'
 import { isStorageSealed } from './storage.ts'
+import { UNREADABLE } from './texts.ts'
 
 const recordStore = new ObjectStore('vitrine', 'records', 'create')
-
-const UNREADABLE: LocalizedText = {
-  en: 'The browser’s storage can’t be read at the moment. Try again, or restart the browser.',
-  'zh-CN': '暂时无法读取浏览器存储。请重试，或重启浏览器。',
-}
 
 /** The database can't be read, so whether a record exists is unknown. */
 export class UnreadableStorageError extends Error {

@@ -5,4 +5,5 @@ const downloadFailures = new WeakSet<Error>()
 /** The error's own message differs between browsers, and helps nobody. */
 export const markDownloadFailure = (error: Error): void => void downloadFailures.add(error)
 
-export const isDownloadFailure = (error: unknown): boolean => error instanceof Error && downloadFailures.has(error)
+export const isDownloadFailure = (error: unknown): boolean =>
+  error instanceof Error && downloadFailures.has(error)

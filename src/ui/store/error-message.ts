@@ -2,16 +2,10 @@
 
 import { EncodingError } from '../../session/shared/decode-file.ts'
 import { quoteValue } from '../../session/shared/quote-value.ts'
-import type { LocalizedText } from '../../simulator/localized-text.ts'
 import { CallRefused } from './backend-connection.ts'
 import { isDownloadFailure } from './download-failures.ts'
 import { useSettings } from './settings.ts'
-
-/** It isn't in a catalog, which may be what is missing. */
-export const NOT_DOWNLOADED: LocalizedText = {
-  en: 'Part of Vitrine couldn’t be downloaded. Check your connection, then try again. If that doesn’t help, reload the page.',
-  'zh-CN': '部分组件下载失败。请检查网络后重试；如果仍然失败，请刷新页面。',
-}
+import { NOT_DOWNLOADED } from './texts.ts'
 
 /**
  * Returns the backend's translation for the page's language if there is one, and the error's message
