@@ -38,6 +38,7 @@ export const ITEM_TESTS = {
     'src/entrypoints/cli/incidents.test',
     'src/entrypoints/cli/path.test',
     'src/entrypoints/cli/walkthrough-course.test',
+    'src/entrypoints/cli/shared-content.test',
     'src/entrypoints/cli/wrong-namespace.test',
   ],
 }
