@@ -168,6 +168,8 @@ test('an exercise is restored with its commands and unsaved editor text, also wh
   await expect(page.locator('.notices span')).toHaveText([texts.restored])
   await button(page, kubectl.closeUnsaved).click()
   await expectPodCreated(page)
+  // The editor closes before the worker has ended its command.
+  await expect(page.getByText(kubectl.running)).toHaveCount(0)
 
   await page.goto('about:blank')
   await waitForPageLoad(page, openExercise)
