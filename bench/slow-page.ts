@@ -10,19 +10,31 @@ import { summarize } from './measure.ts'
 const LIMIT_MILLIS = { p95: 300, max: 1_000 }
 const KEY_INTERVAL_MILLIS = 200
 
+/** Finds its control at full speed, because Playwright's search runs on the page's thread. Returns the user's input. */
+type Preparation = (page: Page) => Promise<() => Promise<void>>
+
 interface Activity {
   readonly query: string
-  /** Starts the activity, once the page is ready. */
-  start?(page: Page): Promise<unknown>
+  readonly prepare?: Preparation
 }
 
-const clickButton = (name: string) => (page: Page) => page.getByRole('button', { name, exact: true }).click()
+const clickButton =
+  (name: string): Preparation =>
+  async (page) => {
+    const box = await page.getByRole('button', { name, exact: true }).boundingBox()
+    if (box === null) throw new Error(`"${name}" isn't visible.`)
+    return () => page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
+  }
 
-async function typeLine(page: Page, line: string): Promise<void> {
-  const input = page.getByRole('textbox', { name: /command/i }).first()
-  await input.fill(line)
-  await input.press('Enter')
-}
+const enterLine =
+  (line: string): Preparation =>
+  async (page) => {
+    await page
+      .getByRole('textbox', { name: /command/i })
+      .first()
+      .fill(line)
+    return () => page.keyboard.press('Enter')
+  }
 
 /** The challenge's own line with a wrong number, or else a command that solves nothing. The clock then keeps running. */
 const getWrongAnswer = (line: string | undefined, gap: string | undefined): string =>
@@ -32,18 +44,18 @@ const getWrongAnswer = (line: string | undefined, gap: string | undefined): stri
 
 const ACTIVITIES: Readonly<Record<string, Activity>> = {
   start: { query: '' },
-  'create-pod': { query: '', start: clickButton('Create a Pod') },
-  'node-failure': { query: '', start: clickButton('Power off a node') },
-  incident: { query: 'incident=1', start: (page) => page.locator('.incident-health').waitFor() },
+  'create-pod': { query: '', prepare: clickButton('Create a Pod') },
+  'node-failure': { query: '', prepare: clickButton('Power off a node') },
+  incident: { query: 'incident=1', prepare: enterLine('kubectl get pods -A') },
   lab: {
     query: 'scenario=lab',
-    start: (page) => typeLine(page, 'kubectl create deployment web --image=nginx:1.29 --replicas=30'),
+    prepare: enterLine('kubectl create deployment web --image=nginx:1.29 --replicas=30'),
   },
   ...Object.fromEntries(
     lessons.flatMap(({ name, scenario }) =>
       scenario.challenges.map(({ id, line, gap }): [string, Activity] => [
         `${name}/${id}`,
-        { query: `scenario=${name}&task=${id}`, start: (page) => typeLine(page, getWrongAnswer(line, gap)) },
+        { query: `scenario=${name}&task=${id}`, prepare: enterLine(getWrongAnswer(line, gap)) },
       ]),
     ),
   ),
@@ -60,10 +72,11 @@ const { values } = parseArgs({
 const { browser, url, close } = await openBuiltSite(values.dist)
 
 /** Returns the time from each key press until the page's handler ran. */
-async function measureWaits({ query, start }: Activity): Promise<number[]> {
+async function measureWaits({ query, prepare }: Activity): Promise<number[]> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } })
   await page.goto(`${url}?lang=en&${query}`)
   await page.evaluate(() => window.vitrine?.ready)
+  const start = await prepare?.(page)
   const devTools = await page.context().newCDPSession(page)
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: Number(values.slowdown) })
   const waits = await page.evaluateHandle(() => {
@@ -78,7 +91,7 @@ async function measureWaits({ query, start }: Activity): Promise<number[]> {
   // The presses don't wait for each other, so that a long stall counts as often as a user would notice it.
   const presses: Promise<void>[] = []
   const timer = setInterval(() => presses.push(page.keyboard.press('Shift')), KEY_INTERVAL_MILLIS)
-  await start?.(page)
+  await start?.()
   await page.waitForTimeout(Number(values.seconds) * 1_000)
   clearInterval(timer)
   await Promise.all(presses)
