@@ -1,0 +1,96 @@
+// The explorer's actions. Each is plain data, so that a sequence can be printed and replayed.
+
+import type { Locator } from '@playwright/test'
+import { reloadAndCheckWork } from './invariants.ts'
+import type { Place } from './places.ts'
+import { classify, PLACES } from './places.ts'
+import { solveTask } from './solve.ts'
+import type { StorageState, Visit } from './visit.ts'
+import { FULL_STORAGE_CHARACTERS } from './visit.ts'
+
+export interface Control {
+  readonly role: 'button' | 'link' | 'switch' | 'tab' | 'menuitem' | 'menuitemradio' | 'option'
+  readonly name: string
+}
+
+export type Action =
+  | { readonly do: 'open'; readonly place: Place }
+  | ({ readonly do: 'click' } & Control)
+  | { readonly do: 'press'; readonly key: string }
+  | { readonly do: 'type'; readonly line: string }
+  /** Creates a ConfigMap, which full storage can't hold if it is large. */
+  | { readonly do: 'note'; readonly number: number; readonly isLarge: boolean }
+  | { readonly do: 'network'; readonly isOffline: boolean }
+  | { readonly do: 'storage'; readonly state: StorageState }
+  | { readonly do: 'back' | 'reload' | 'second-tab' | 'other-tab' | 'solve' }
+
+/** An impatient user gives up on a control that has gone, or that something covers. */
+const BRIEFLY = { timeout: 2_000 }
+/** Work is worth a longer wait. */
+const FOR_A_WHILE = { timeout: 15_000 }
+
+const ignore = (): void => {}
+
+async function enterLine(input: Locator, line: string, options: { timeout: number }): Promise<void> {
+  await input.fill(line, options)
+  await input.press('Enter', options)
+}
+
+async function createNote(visit: Visit, number: number, isLarge: boolean): Promise<void> {
+  const text = 'n'.repeat(isLarge ? FULL_STORAGE_CHARACTERS : 1)
+  await enterLine(
+    visit.commandLine,
+    `kubectl create configmap note-${number} --from-literal=text=${text}`,
+    FOR_A_WHILE,
+  )
+  await visit.task.getByText(`configmap/note-${number} created`).first().waitFor(FOR_A_WHILE)
+}
+
+/** A new tab shows the same address, and a third one replaces the oldest. */
+async function openSecondTab(visit: Visit): Promise<void> {
+  const { page } = visit
+  await visit.otherTab?.close()
+  await visit.adopt(await page.context().newPage())
+  visit.otherTab = page
+  await visit.page.goto(page.url(), { waitUntil: 'commit' })
+}
+
+export async function perform(visit: Visit, action: Action): Promise<void> {
+  const { page } = visit
+  switch (action.do) {
+    case 'open':
+      await page.goto(`./?lang=${visit.language}&${PLACES[action.place]}`, { waitUntil: 'commit' })
+      return void visit.reached.add(`page ${action.place}`)
+    case 'click':
+      return page
+        .getByRole(action.role, { name: action.name, exact: true })
+        .first()
+        .click(BRIEFLY)
+        .catch(ignore)
+    case 'press':
+      return page.keyboard.press(action.key)
+    case 'type':
+      return enterLine(visit.commandLine, action.line, BRIEFLY).catch(ignore)
+    case 'note':
+      return createNote(visit, action.number, action.isLarge).catch(ignore)
+    case 'network':
+      return visit.setOffline(action.isOffline)
+    case 'storage':
+      return visit.setStorage(action.state)
+    case 'back':
+      // The history begins with a blank page, which this doesn't count.
+      if (await page.evaluate('navigation.canGoBack').catch(ignore))
+        await page.goBack({ waitUntil: 'commit', ...FOR_A_WHILE }).catch(ignore)
+      return
+    case 'reload':
+      return reloadAndCheckWork(visit, classify(page.url()) !== 'other')
+    case 'second-tab':
+      return openSecondTab(visit)
+    case 'other-tab':
+      visit.page = visit.otherTab ?? page
+      visit.otherTab &&= page
+      return visit.page.bringToFront()
+    case 'solve':
+      return solveTask(visit)
+  }
+}
