@@ -29,8 +29,10 @@ test('the help and the start page show the versions and offer a bug report whose
     expect(text).toContain(`Vitrine ${manifest.version}`)
     expect(text).toContain(`Address: ${page.url()}\n`)
     expect(await readClipboard()).toBe('untouched')
+    // The list of what leaves is between the text and the button.
+    await expect(page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'run web' })).toBeVisible()
     await field.focus()
-    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
     await expect.poll(readClipboard).toBe(text)
     await expectAccessible(page, '[role="dialog"]')
 
