@@ -18,17 +18,11 @@ export function shrinkToFit(box: HTMLElement | null): (() => void) | undefined {
   if (box === null) return undefined
   const refit = (): void => shrink(box)
   const resizes = new ResizeObserver(refit)
-  let frameId = 0
-  // Measuring at once would lay the page out in the task that rendered it, during which input has to wait.
-  const mutations = new MutationObserver(() => {
-    cancelAnimationFrame(frameId)
-    frameId = requestAnimationFrame(refit)
-  })
+  const mutations = new MutationObserver(refit)
   resizes.observe(box, { box: 'border-box' })
   mutations.observe(box, { subtree: true, childList: true, characterData: true })
   document.fonts.addEventListener('loadingdone', refit)
   return () => {
-    cancelAnimationFrame(frameId)
     resizes.disconnect()
     mutations.disconnect()
     document.fonts.removeEventListener('loadingdone', refit)
