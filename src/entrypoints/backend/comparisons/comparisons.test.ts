@@ -52,7 +52,8 @@ const outline = ({ rows, clock }: ComparisonView) => ({
 
 describe('the catalog', () => {
   test.each(ENTRIES)('%s equals a live run and its golden transcript', async (id, entry) => {
-    const view = await compare(toSpec(entry))
+    // The catalog's passwords are our own examples, so its tables need no redacted copy.
+    const { redacted: _redacted, ...view } = await compare(toSpec(entry))
     const transcript = LANGUAGES.map((language) => formatComparison({ ...entry, view }, language)).join('\n')
     if (process.env.UPDATE_GOLDEN === '1' && process.env.CI === undefined) {
       writeFileSync(`${TABLE_FOLDER}/${id}.json`, `${JSON.stringify(view)}\n`)
