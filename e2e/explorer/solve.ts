@@ -45,10 +45,20 @@ async function solveExamTask(visit: Visit): Promise<boolean> {
   const { page } = visit
   const { exam } = await visit.readTexts()
   if (!(await page.getByRole('timer').isVisible())) return false
-  await expect(visit.commandLine, 'the task opens').toBeVisible(PATIENTLY)
   const frame = page.locator('iframe')
-  const title = await frame.getAttribute('title')
-  if (!(await solveExercise(visit, (await frame.getAttribute('src')) ?? ''))) return false
+  let title: string | null = null
+  let isSolved = false
+  // The task that was clicked last opens only once the previous one has reported, which may be while this types.
+  while (title !== (await frame.getAttribute('title'))) {
+    title = await frame.getAttribute('title')
+    const url = (await frame.getAttribute('src')) ?? ''
+    await expect(visit.commandLine, 'the task opens').toBeVisible(PATIENTLY)
+    isSolved = await solveExercise(visit, url).catch(async (error: unknown) => {
+      if (title === (await frame.getAttribute('title'))) throw error
+      return false
+    })
+  }
+  if (!isSolved) return false
   const confirm = page.getByRole('button', { name: exam.confirmFinish })
   if (!(await confirm.isVisible())) await page.getByRole('button', { name: exam.finish }).click()
   await confirm.click()
