@@ -16,6 +16,8 @@ export interface Control {
 export type Action =
   | { readonly do: 'open'; readonly place: Place }
   | ({ readonly do: 'click' } & Control)
+  /** Opens an exam's task, and waits only until its command line appears, while its cluster is still being built. */
+  | { readonly do: 'glance'; readonly name: string }
   | { readonly do: 'press'; readonly key: string }
   | { readonly do: 'type'; readonly line: string }
   /** Creates a ConfigMap, which full storage can't hold if it is large. */
@@ -46,6 +48,12 @@ async function createNote(visit: Visit, number: number, isLarge: boolean): Promi
   await visit.task.getByText(`configmap/note-${number} created`).first().waitFor(FOR_A_WHILE)
 }
 
+async function glanceAtTask({ page, commandLine }: Visit, name: string): Promise<void> {
+  await page.getByRole('button', { name, exact: true }).click(BRIEFLY)
+  await page.getByTitle(name, { exact: true }).waitFor(FOR_A_WHILE)
+  await commandLine.waitFor(FOR_A_WHILE)
+}
+
 /** A new tab shows the same address, and a third one replaces the oldest. */
 async function openSecondTab(visit: Visit): Promise<void> {
   const { page } = visit
@@ -67,6 +75,8 @@ export async function perform(visit: Visit, action: Action): Promise<void> {
         .first()
         .click(BRIEFLY)
         .catch(ignore)
+    case 'glance':
+      return glanceAtTask(visit, action.name).catch(ignore)
     case 'press':
       return page.keyboard.press(action.key)
     case 'type':

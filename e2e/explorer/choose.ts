@@ -81,6 +81,15 @@ export function createChooser(seed: number): (visit: Visit) => Promise<readonly 
       [retries.length > 0 && !isOffline && 40, () => click(retries)],
       [examStarts.length > 0 && 40, () => click(examStarts)],
       [examTasks.length > 0 && 8, () => [...click(examTasks), ...click(examTasks)]],
+      // Look at two tasks, then return to the first and solve it.
+      [
+        examTasks.length > 0 && hasTask && !isOffline && 8,
+        () => {
+          const first = pick([1, 2, 3])
+          const glance = (task: number): Action => ({ do: 'glance', name: exam.task(task) })
+          return [glance(first), glance(first + 1), glance(first), { do: 'solve' }]
+        },
+      ],
       [5, () => [{ do: 'press', key: pick(KEYS) }]],
       [hasLine && 4, () => [{ do: 'type', line: pick(WRONG_ANSWERS) }]],
       [hasTask && !isOffline && retries.length === 0 && 3, () => [{ do: 'solve' }]],
