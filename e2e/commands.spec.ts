@@ -216,7 +216,8 @@ test('a click on a component offers to stop it, to start it again, and to look i
 
 test('the caption names a machine that is off although its Node is gone', async ({ page }) => {
   await page.goto('./?lang=en&run=kubectl+delete+node+node-3&off=node-3')
-  await expect(getCaption(page)).toContainText('node-3 is powered off')
+  // The story is simulated to its end before this step, which takes a slow machine about a minute.
+  await expect(getCaption(page)).toContainText('node-3 is powered off', { timeout: 180_000 })
 })
 
 test('the Lab offers a walkthrough for each command that reached the API', async ({ page, open }) => {
